@@ -14,9 +14,9 @@ import {type Database, type Deps, inBatches, isDatabaseServer, migrate, openData
 import {listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {fixedDateClock, newId} from '#lib'
-import {runComplianceCheck, compliance, findRootUnitId} from '#modules/compliance'
+import {compliance, findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/catalogue.ts'
-import {scheduleImpactJob, draftRuleChange} from '#modules/compliance/change/change.actions.ts'
+import {draftRuleChange, scheduleImpactJob} from '#modules/compliance/change/change.actions.ts'
 import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
 import {beginCheck} from '#modules/compliance/check.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
@@ -48,7 +48,12 @@ function official(keys: Deps['keys'], unitId: string, place: number) {
   const nationalId = String(1_000_000_000_000 + place)
   const personnelType = place % 5 === 4 ? ('พนักงานราชการ' as const) : ('ข้าราชการ' as const)
   return {
-    ...buildNewOfficialRow(keys, newId(), {nationalId, ...base, personnelType, ...post, ...rest}, '2027-01-15T00:00:00.000Z'),
+    ...buildNewOfficialRow(
+      keys,
+      newId(),
+      {nationalId, ...base, personnelType, ...post, ...rest},
+      '2027-01-15T00:00:00.000Z',
+    ),
     retiresOn: place % 40 === 0 ? null : retirementDay(birthDate, 60),
     onProbationSince: place % 50 < 2 ? addDays(today, -(place % 300)) : null,
     probationEvaluations: place % 3,
@@ -96,7 +101,10 @@ async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
 async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   const {subject} = officialRuleSubject
   const calendar = await holidayCalendar(deps.db)
-  const judgings = listRulesOfSubject(currentRuleCatalogue(deps), officialRuleSubject).map((rule) => ({rule, periods: listRulePeriods(rule, [])}))
+  const judgings = listRulesOfSubject(currentRuleCatalogue(deps), officialRuleSubject).map((rule) => ({
+    rule,
+    periods: listRulePeriods(rule, []),
+  }))
   const read = (await allFacts(deps)).flatMap(({facts}) => {
     const known = parseSubjectFacts(subject, facts, today)
     return known.ok ? [known.facts] : []
@@ -113,7 +121,8 @@ const schedstatPath = '/proc/thread-self/schedstat'
  * Milliseconds for which this thread was ready to run but had no processor, because the machine was busy with other
  * work.
  */
-const runQueueWaitMs = (): number => (existsSync(schedstatPath) ? Number(readFileSync(schedstatPath, 'utf8').split(' ')[1]) / 1e6 : 0)
+const runQueueWaitMs = (): number =>
+  existsSync(schedstatPath) ? Number(readFileSync(schedstatPath, 'utf8').split(' ')[1]) / 1e6 : 0
 
 /** The longest time the event loop was blocked while something ran. */
 async function longestEventLoopBlock(work: () => Promise<unknown>): Promise<number> {

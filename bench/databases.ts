@@ -6,7 +6,7 @@ import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
 import {hashToken} from '#lib'
 import {sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 import {freshDatabaseUrl} from '../test/support/database.ts'
 import {updateStatistics} from './copy-rows.ts'
 

@@ -20,18 +20,28 @@ const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown
 
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
 const {db, keys, modules} = await seeded(t, exampleProvince)
-const deps = depsWithDatabase(db, {keys, modules: [...modules, {name: 'everybody', tasks: taskSourceForAllUsers(async () => [task])}]})
+const deps = depsWithDatabase(db, {
+  keys,
+  modules: [...modules, {name: 'everybody', tasks: taskSourceForAllUsers(async () => [task])}],
+})
 const officials = await deps.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
-const officialsWithAccount = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
+const officialsWithAccount = new Set(
+  (await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId),
+)
 for (let at = 0; at < people; at++) {
   const {id = null, unitId = null} = officials[at % officials.length] ?? {}
   // one in ten has a role in an agency
-  await person(deps, {officialId: officialsWithAccount.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
+  await person(deps, {
+    officialId: officialsWithAccount.has(id) ? null : id,
+    unitId,
+    roles: at % 10 === 0 ? ['unit-head'] : [],
+  })
   officialsWithAccount.add(id)
 }
 const server = await mailServer(t)
 deps.config.mail = server
-for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await setConfirmedEmail(deps, id, testEmailAddress(id))
+for (const {id} of await deps.db.selectFrom('account').select('id').execute())
+  await setConfirmedEmail(deps, id, testEmailAddress(id))
 const client = await signedInClient(deps, await serve(t, deps), 'hr-officer')
 
 /**
@@ -69,9 +79,21 @@ const quiet = (before + (await meanPageMsWhile((opened) => opened < 100))) / 2
 await Promise.all([jobs.stop(), mail.stop?.(deps)])
 
 const detail = `${await countSentMails()} digests in ${seconds.toFixed(0)} s`
-reportBenchmark({name: 'seconds for 5,000 digests', ratio: (seconds * 5000) / people, limit: 300, atLeast: false, detail})
+reportBenchmark({
+  name: 'seconds for 5,000 digests',
+  ratio: (seconds * 5000) / people,
+  limit: 300,
+  atLeast: false,
+  detail,
+})
 const pages = `${busy.toFixed(1)} and ${quiet.toFixed(1)} ms`
-reportBenchmark({name: 'a page during the digests / without', ratio: busy / quiet, limit: 1.2, atLeast: false, detail: pages})
+reportBenchmark({
+  name: 'a page during the digests / without',
+  ratio: busy / quiet,
+  limit: 1.2,
+  atLeast: false,
+  detail: pages,
+})
 
 const secretary = await signedInClient(deps, client, 'secretary')
 const {committeeId} = await deps.db.selectFrom('meeting').select('committeeId').executeTakeFirstOrThrow()

@@ -3,7 +3,11 @@
 
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
-import {listDocketsOnPage, buildDocketListQuery, buildDocketQueryValues} from '#modules/integrity/docket/list/list.store.ts'
+import {
+  buildDocketListQuery,
+  buildDocketQueryValues,
+  listDocketsOnPage,
+} from '#modules/integrity/docket/list/list.store.ts'
 import {type DocketListName, parseDocketListQuery} from '#modules/integrity/docket/list/list.ts'
 import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
 import {findAccountActor} from '#services/accounts'
@@ -55,7 +59,11 @@ await deps.db.transaction().execute(async (db) => {
   await insertMany(db, 'docketBar', rowsForEveryNth(1, (nth) => ({...accused(nth), why: 'accused'})) as never)
   await insertMany(db, 'docketBar', rowsForEveryNth(100, () => ({...personColumns(head), why: 'named'})) as never)
   await insertMany(db, 'docketDuty', rowsForEveryNth(3, () => ({...personColumns(officer), duty: 'officer'})) as never)
-  await insertMany(db, 'docketDuty', rowsForEveryNth(230, () => ({...personColumns(investigator), duty: 'investigator'})) as never)
+  await insertMany(
+    db,
+    'docketDuty',
+    rowsForEveryNth(230, () => ({...personColumns(investigator), duty: 'investigator'})) as never,
+  )
 })
 await updateStatistics(deps.db, 'docket', 'accused', 'docket_bar', 'docket_duty')
 
@@ -79,7 +87,11 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
     const wanted = parseDocketListQuery(list, query)
     const path = `/integrity/${list}?${new URLSearchParams(query)}`
     const {sql, parameters} = buildDocketListQuery(db, ability, wanted, buildDocketQueryValues(wanted)).compile()
-    const acts = [() => listDocketsOnPage(db, ability, wanted), () => rawQuery(db, sql, parameters), () => who.get(path)]
+    const acts = [
+      () => listDocketsOnPage(db, ability, wanted),
+      () => rawQuery(db, sql, parameters),
+      () => who.get(path),
+    ]
     const taken = acts.map((): number[] => [])
     // Each action runs twice in a row, because its first run is slowed by the preceding action.
     for (let round = 0; round < rounds; round++)
@@ -88,7 +100,13 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
     queries.reset()
     await who.get(path)
     const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
-    reportBenchmark({name: `${decodeURI(path)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+    reportBenchmark({
+      name: `${decodeURI(path)} as ${name} / its SQL`,
+      ratio: own / bare,
+      limit: 2,
+      atLeast: false,
+      detail,
+    })
   }
 }
 const renamed = [{type: 'identity.account.renamed', subject: 'Account', subjectId: governor.accountId}]

@@ -9,8 +9,8 @@ import {type Kysely, sql} from 'kysely'
 import {withDeps} from '#app/cli/command.ts'
 import {inBatches, openDatabase, transact} from '#core'
 import {parseSheets} from '#lib/sheets/parse'
-import {createQuestionCollector} from '#lib/tables/asking.ts'
 import {selectImportTables} from '#lib/tables/parts.ts'
+import {createQuestionCollector} from '#lib/tables/question-collector.ts'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
 import {privateServer} from '../test/support/servers/mariadb.ts'
@@ -161,7 +161,13 @@ async function compare({name, fresh}: DatabaseTarget, file: string, many: string
     atLeast: false,
     detail: `${finding.toFixed(0)} ms`,
   })
-  reportBenchmark({name: `${name}: peak memory in MB`, ratio: mb, limit: 250, atLeast: false, detail: `${small} officials`})
+  reportBenchmark({
+    name: `${name}: peak memory in MB`,
+    ratio: mb,
+    limit: 250,
+    atLeast: false,
+    detail: `${small} officials`,
+  })
   reportBenchmark({
     name: `${name}: importing ${large} officials / reading and inserting ${small} plainly`,
     ratio: largeRun.ms / ms(plain),
@@ -169,7 +175,13 @@ async function compare({name, fresh}: DatabaseTarget, file: string, many: string
     atLeast: false,
     detail: `${largeRun.ms.toFixed(0)} ms`,
   })
-  reportBenchmark({name: `${name}: peak memory in MB`, ratio: largeRun.mb, limit: 600, atLeast: false, detail: `${large} officials`})
+  reportBenchmark({
+    name: `${name}: peak memory in MB`,
+    ratio: largeRun.mb,
+    limit: 600,
+    atLeast: false,
+    detail: `${large} officials`,
+  })
 }
 
 async function compareAll(): Promise<void> {

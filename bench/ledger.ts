@@ -9,7 +9,7 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
 import {inBatches, migrate, openDatabase} from '#core'
-import {isDateCell, sheetLimits, type Row} from '#lib/sheets'
+import {isDateCell, type Row, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {bangkokDay} from '#thai'
 import {depsWithDatabase} from '../test/support/app.ts'
@@ -50,7 +50,12 @@ async function office() {
   const deps = depsWithDatabase(db, {today: bangkokDay(new Date().toISOString())})
   const {id} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
-  const engagement = await createEngagementInState(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const engagement = await createEngagementInState(
+    deps,
+    id('หน่วยงานตรวจสอบภายใน'),
+    id('สำนักงานคลังจังหวัดมุกดาหาร'),
+    'fieldwork',
+  )
   await db.destroy()
   return {cookie, ledgers: `/audit/engagements/${engagement}/ledgers`}
 }
@@ -172,7 +177,13 @@ try {
     detail: `its next page ${Math.round(ranking[1]!)} ms`,
   })
   reportBenchmark({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
-  reportBenchmark({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})
+  reportBenchmark({
+    name: 'memory of the server while it reads, MB',
+    ratio: mbReading,
+    limit: 300,
+    atLeast: false,
+    detail,
+  })
   reportBenchmark({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
 } finally {
   await mariadb?.stop()

@@ -2,7 +2,7 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import {transact} from '#core'
 import {queueMail, sendDueMail} from '#services/mail'
-import {mailIntervalMs} from '#services/mail/keep-sending.ts'
+import {mailIntervalMs} from '#services/mail/send-loop.ts'
 import {serve, testDeps} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
 import {mailServer} from './mail-server.ts'

@@ -2,15 +2,20 @@
 import type {Compilable} from 'kysely'
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
-import {statesAwaitingCentre, openMatterCountsQuery, priorityMattersQuery, loadWaitingMatters} from '#modules/damrongtham/desk/desk.store.ts'
-import {listMattersOnPage, buildMatterListQuery, buildMatterQueryValues} from '#modules/damrongtham/list/list.store.ts'
+import {
+  loadWaitingMatters,
+  openMatterCountsQuery,
+  priorityMattersQuery,
+  statesAwaitingCentre,
+} from '#modules/damrongtham/desk/desk.store.ts'
+import {buildMatterListQuery, buildMatterQueryValues, listMattersOnPage} from '#modules/damrongtham/list/list.store.ts'
 import {type MatterListQuery, matterListPath} from '#modules/damrongtham/list/list.ts'
 import {loadCentreLists} from '#modules/damrongtham/lists.ts'
 import {buildMatterSearchText} from '#modules/damrongtham/matter/matter.actions.ts'
 import {openMatterStates} from '#modules/damrongtham/matter/matter.ts'
 import {buildPetitionerIndexes} from '#modules/damrongtham/matter/petitioner.ts'
-import {countMatters, buildMatterCountQuery} from '#modules/damrongtham/report/report.store.ts'
-import {parseReportPeriod, centreReportPath, buildMatterCounts} from '#modules/damrongtham/report/report.ts'
+import {buildMatterCountQuery, countMatters} from '#modules/damrongtham/report/report.store.ts'
+import {buildMatterCounts, centreReportPath, parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {addDays, endOfTime, fiscalYearOf} from '#thai'
 import {centreOffice} from '../test/support/damrongtham/centre.ts'
 import {person} from '../test/support/people.ts'
@@ -85,7 +90,10 @@ async function compare(path: string, read: () => Promise<unknown>, statements: C
   reportBenchmark({name: `${decodeURIComponent(path)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
 }
 
-const deskQueries = [openMatterCountsQuery(db, ability), ...statesAwaitingCentre.map((state) => priorityMattersQuery(db, ability, state))]
+const deskQueries = [
+  openMatterCountsQuery(db, ability),
+  ...statesAwaitingCentre.map((state) => priorityMattersQuery(db, ability, state)),
+]
 await compare('/damrongtham', () => loadWaitingMatters(db, ability), deskQueries)
 const searches: MatterListQuery[] = [
   {},
@@ -96,7 +104,9 @@ const searches: MatterListQuery[] = [
   {state: 'closed', year: '2563'},
 ]
 for (const query of searches)
-  await compare(matterListPath(query), () => listMattersOnPage(db, ability, query), [buildMatterListQuery(db, ability, buildMatterQueryValues(query))])
+  await compare(matterListPath(query), () => listMattersOnPage(db, ability, query), [
+    buildMatterListQuery(db, ability, buildMatterQueryValues(query)),
+  ])
 
 for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((params) => parseReportPeriod(params, today))) {
   const table = async () => buildMatterCounts(await countMatters(db, ability, period), topics)

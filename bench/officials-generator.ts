@@ -54,7 +54,9 @@ export const generatedHeadings: readonly string[] = personnelWorkbookColumns.map
 
 /** The units of the example province. Their position in its file serves as id. */
 export function exampleUnits(): ImportUnit[] {
-  const lines = parseUnitsCsv(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
+  const lines = parseUnitsCsv(
+    readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)),
+  )
   return lines.map(({name, abbreviation, parent, kind}, at) => ({
     id: `unit-${at + 1}`,
     name,
@@ -101,7 +103,12 @@ function generator(start: number): Random {
   return {below, of: (items) => items[below(items.length)]!}
 }
 
-function official(at: number, units: readonly ImportUnit[], byId: ReadonlyMap<string, ImportUnit>, random: Random): WrittenCell[] {
+function official(
+  at: number,
+  units: readonly ImportUnit[],
+  byId: ReadonlyMap<string, ImportUnit>,
+  random: Random,
+): WrittenCell[] {
   const isMan = random.below(2) === 0
   const unit = units[1 + (at % (units.length - 1))]!
   const office = isGroup(unit) ? byId.get(unit.parentId ?? '') : unit

@@ -37,7 +37,8 @@ async function measure(name: string, {url, cookies}: FilledDatabase): Promise<vo
     const [{port}] = (await once(program, 'message')) as [{port: number}]
     const perSecond = async (path: string, people: readonly string[]) => {
       const speeds: number[] = []
-      for (let round = 0; round < rounds; round++) speeds.push((await generateLoad(port, [path], people, roundMs)).perSecond)
+      for (let round = 0; round < rounds; round++)
+        speeds.push((await generateLoad(port, [path], people, roundMs)).perSecond)
       return median(speeds)
     }
     const last = await lastPage(port, cookies[0])

@@ -4,9 +4,14 @@ import {equal} from 'node:assert/strict'
 import {PDFDocument} from '@cantoo/pdf-lib'
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../test/support/app.ts'
-import {committeeWithMembers, agendaItemInput, seatTestMember, postAcceptedForm} from '../test/support/committee/meetings.ts'
+import {
+  agendaItemInput,
+  committeeWithMembers,
+  postAcceptedForm,
+  seatTestMember,
+} from '../test/support/committee/meetings.ts'
 import {attachItemEnclosures} from '../test/support/committee/packs.ts'
-import {downloadBytes, buildPdfUpload} from '../test/support/formats/pdf.ts'
+import {buildPdfUpload, downloadBytes} from '../test/support/formats/pdf.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []
@@ -16,7 +21,8 @@ const {deps, unitId, committeeId, nobody, secretary} = await committeeWithMember
 const members: Client[] = []
 for (let at = 1; at <= 15; at++)
   members.push(
-    (await seatTestMember(deps, nobody, {committeeId, name: `นายกรรมการ คนที่${at}`, capacity: 'elected', unitId})).client,
+    (await seatTestMember(deps, nobody, {committeeId, name: `นายกรรมการ คนที่${at}`, capacity: 'elected', unitId}))
+      .client,
   )
 const meeting = await postAcceptedForm(t, secretary, '/meetings', {
   committeeId,
@@ -26,7 +32,9 @@ const meeting = await postAcceptedForm(t, secretary, '/meetings', {
 })
 const items: string[] = []
 for (let at = 0; at < 12; at++)
-  items.push(await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({secrecy: at === 11 ? 'secret' : 'open'})))
+  items.push(
+    await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({secrecy: at === 11 ? 'secret' : 'open'})),
+  )
 
 const line = 'ผู้ประเมินและผู้รับการประเมินตกลงตัวชี้วัดและค่าเป้าหมายร่วมกัน ข้อ'
 const page = (file: number, number: number) =>
@@ -77,9 +85,21 @@ while (isBusy) meanwhile.push(await timeOf(() => secretary.get('/account')))
 
 const ms = (times: number[]) => `${Math.round(median(times))} ms`
 const reportComparison = (name: string, times: number[], base: number[], limit: number) =>
-  reportBenchmark({name, ratio: median(times) / median(base), limit, atLeast: false, detail: `${ms(times)} against ${ms(base)}`})
+  reportBenchmark({
+    name,
+    ratio: median(times) / median(base),
+    limit,
+    atLeast: false,
+    detail: `${ms(times)} against ${ms(base)}`,
+  })
 reportComparison('the first pack against plain joining', first, plain, 3)
 reportComparison('a further member’s pack against the first', further, first, 1)
 const detail = `median ${ms(meanwhile)}; all 15 had theirs after ${Math.round(Math.max(...(await all)))} ms`
-reportBenchmark({name: 'the slowest page meanwhile, ms', ratio: Math.max(...meanwhile), limit: 200, atLeast: false, detail})
+reportBenchmark({
+  name: 'the slowest page meanwhile, ms',
+  ratio: Math.max(...meanwhile),
+  limit: 200,
+  atLeast: false,
+  detail,
+})
 for (const close of teardowns.reverse()) await close()

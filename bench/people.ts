@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
 import type {Click} from './people/person.ts'
-import {type Phase, type LoadTestResult, runLoadTest, loadOrPlanWalks} from './people/run.ts'
+import {type LoadTestResult, loadOrPlanWalks, type Phase, runLoadTest} from './people/run.ts'
 import {committedVersion, workingVersion} from './people/version.ts'
 import {median} from './ratio.ts'
 
@@ -55,7 +55,9 @@ const figuresOf = (one: LoadTestResult): Record<string, number> => ({
 function printRow(name: string, values: number[], note = ''): void {
   const [earlier, later] = values
   const ratio = earlier && later !== undefined ? (later / earlier).toFixed(2) : ''
-  printLine(`${name.padEnd(64)}${values.map((value) => value.toFixed(1).padStart(9)).join('')}${ratio.padStart(7)}  ${note}`)
+  printLine(
+    `${name.padEnd(64)}${values.map((value) => value.toFixed(1).padStart(9)).join('')}${ratio.padStart(7)}  ${note}`,
+  )
 }
 
 function printPages(title: string, byVersion: Click[][]): void {

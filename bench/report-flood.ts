@@ -61,7 +61,8 @@ async function measure(name: string, {url, cookies}: FilledDatabase): Promise<vo
     const ticket = async () => ((await (await fetch(url, {headers})).json()) as {ticket: string}).ticket
     const own = await ticket()
     const flood = createFlood(port, await ticket())
-    const pageMs = async (ms = roundMs) => 1000 / (await generateLoad(port, internalPages, cookies.slice(0, 1), ms)).perSecond
+    const pageMs = async (ms = roundMs) =>
+      1000 / (await generateLoad(port, internalPages, cookies.slice(0, 1), ms)).perSecond
     await pageMs(3000)
     const before = await pageMs()
     const first = await flood.during(pageMs)
@@ -90,7 +91,13 @@ async function measure(name: string, {url, cookies}: FilledDatabase): Promise<vo
       detail: `${median(pairs.map(([quiet]) => quiet)).toFixed(1)} ms in the quiet; ${(first / before).toFixed(2)} in the first second; alone it takes ${Math.round(share * 100)} % of a processor; ${answers}`,
     })
     const detail = 'from an address of the flood'
-    reportBenchmark({name: `${name}: letters by hand that got in`, ratio: Number(honest.ok), limit: 1, atLeast: true, detail})
+    reportBenchmark({
+      name: `${name}: letters by hand that got in`,
+      ratio: Number(honest.ok),
+      limit: 1,
+      atLeast: true,
+      detail,
+    })
   } finally {
     program.kill()
   }

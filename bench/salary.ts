@@ -14,7 +14,11 @@ import {energyOfficeName, ratesWithinBudget, salaryOffice} from '../test/support
 import {median, reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => teardowns.push(close), is: equal, deepEqual} as unknown as ExecutionContext
+const t = {
+  teardown: (close: () => unknown) => teardowns.push(close),
+  is: equal,
+  deepEqual,
+} as unknown as ExecutionContext
 
 async function timeOf(act: () => Promise<unknown>): Promise<number> {
   const start = performance.now()
@@ -27,7 +31,13 @@ async function measure(count: number) {
   const {deps, hr} = office
   const unitId = office.id(energyOfficeName)
   const people = Array.from({length: count - 7}, (_, at) => ({
-    ...{nationalId: fakeNationalId(at + 1), title: 'นาย', firstName: `คนที่${at}`, surname: 'วัดผล', birthDate: '1988-03-05'},
+    ...{
+      nationalId: fakeNationalId(at + 1),
+      title: 'นาย',
+      firstName: `คนที่${at}`,
+      surname: 'วัดผล',
+      birthDate: '1988-03-05',
+    },
     ...{enteredOn: '2012-10-01', personnelType: 'ข้าราชการ', positionNumber: String(at), positionTitle: 'นิติกร'},
     ...{positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', unitId, salary: 2_500_000 + (at % 900) * 2000},
     ...{positionSince: null, education: null, phone: null, email: null, status: 'ปฏิบัติราชการ'},

@@ -2,8 +2,13 @@
 // the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {readPageJson, postAccepted} from '../test/support/audit/audit-plans.ts'
-import {acceptScheduleInput, scheduleProposal2571Path, auditorRelativeInput, yearToSchedule} from '../test/support/audit/schedule.ts'
+import {postAccepted, readPageJson} from '../test/support/audit/audit-plans.ts'
+import {
+  acceptScheduleInput,
+  auditorRelativeInput,
+  scheduleProposal2571Path,
+  yearToSchedule,
+} from '../test/support/audit/schedule.ts'
 import {reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []

@@ -1,7 +1,7 @@
 // Measures the cost of sealing and verifying the audit trail. Usage: `node bench/seals.ts [events] [events per seal]`
 import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
-import {buildAbility, consoleActor, serialiseEvent, eventMac, migrate, openDatabase, transact} from '#core'
+import {buildAbility, consoleActor, eventMac, migrate, openDatabase, serialiseEvent, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {loadNextEventBatch} from '#services/seals/verify.store.ts'
@@ -41,7 +41,8 @@ try {
   }
 
   async function read() {
-    for (let after: string | undefined = ''; after !== undefined; ) after = (await loadNextEventBatch(db, after)).at(-1)?.id
+    for (let after: string | undefined = ''; after !== undefined; )
+      after = (await loadNextEventBatch(db, after)).at(-1)?.id
   }
   async function verify() {
     if (!(await verifyTrail(deps)).ok) throw new Error('the trail does not hold')

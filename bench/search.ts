@@ -10,14 +10,16 @@ import {parseSearchQuery} from '#services/search/query.ts'
 import {findSearchHits} from '#services/search/sources.ts'
 import {addDays} from '#thai'
 import {depsWithDatabase, serve} from '../test/support/app.ts'
-import {setUpAuditInFieldwork, findingInput} from '../test/support/audit/findings.ts'
+import {findingInput, setUpAuditInFieldwork} from '../test/support/audit/findings.ts'
 import {buildSearchUrl, runSearchIndexJob} from '../test/support/services/search.ts'
-import {median, measureMedianTimes, reportBenchmark} from './ratio.ts'
+import {measureMedianTimes, median, reportBenchmark} from './ratio.ts'
 import {captureStatements} from './statements.ts'
 
 const count = Number(process.argv[2] ?? 1_000_000)
 const teardowns: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => teardowns.push(close), is() {}} as unknown as Parameters<typeof setUpAuditInFieldwork>[0]
+const t = {teardown: (close: () => unknown) => teardowns.push(close), is() {}} as unknown as Parameters<
+  typeof setUpAuditInFieldwork
+>[0]
 const {deps, id, add, rowOf, auditor, governor, agency, address: path} = await setUpAuditInFieldwork(t)
 const {db, clock} = deps
 const model = await rowOf(await add())
@@ -30,7 +32,13 @@ function matterOf(nth: number) {
   return {
     ...{id: newId(), unitId: id('จังหวัดมุกดาหาร'), fiscalYear: 2570, number: nth, receivedOn: dayOf(nth), ...text},
     ...{channel: '-', nature: 'complaint', urgent: 0, petitionerKind: 'person', replyWay: 'phone', mayShare: 0},
-    ...{state: 'closed', recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: buildMatterSearchText(text)},
+    ...{
+      state: 'closed',
+      recordedAt: clock.now(),
+      recordedByName: '-',
+      version: 1,
+      searchText: buildMatterSearchText(text),
+    },
   }
 }
 const findingOf = (nth: number) => ({
@@ -62,16 +70,25 @@ for (const [q, days] of questions) {
     lang: 'th',
   } as const
   const ask = async () => {
-    for (const kind of ['findings', 'matters'] as const) await findSearchHits(deps, governor.caller.ability, kind, [question])
+    for (const kind of ['findings', 'matters'] as const)
+      await findSearchHits(deps, governor.caller.ability, kind, [question])
   }
   const {count: statements, plainly} = await captureStatements(deps, ask)
-  const [own = 0, bare = 0, page = 0] = await measureMedianTimes(ask, plainly, () => governor.client.get(buildSearchUrl(q)))
+  const [own = 0, bare = 0, page = 0] = await measureMedianTimes(ask, plainly, () =>
+    governor.client.get(buildSearchUrl(q)),
+  )
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page of all kinds ${page.toFixed(1)} ms`
   reportBenchmark({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
 }
 
-const clientWithoutSearch = await serve(t, depsWithDatabase(db, {keys: deps.keys, modules: modules.filter((module) => module !== search)}))
-const writers = [auditor.client, clientWithoutSearch.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
+const clientWithoutSearch = await serve(
+  t,
+  depsWithDatabase(db, {keys: deps.keys, modules: modules.filter((module) => module !== search)}),
+)
+const writers = [auditor.client, clientWithoutSearch.as(auditor.cookie)].map((client) => ({
+  client,
+  taken: [] as number[],
+}))
 for (let round = 0; round < 300; round++)
   for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {
     const start = performance.now()
@@ -81,5 +98,11 @@ for (let round = 0; round < 300; round++)
   }
 const [indexed = 0, plain = 0] = writers.map(({taken}) => median(taken))
 const detail = `${indexed.toFixed(2)} and ${plain.toFixed(2)} ms`
-reportBenchmark({name: 'a new finding / without the search', ratio: indexed / plain, limit: 1.1, atLeast: false, detail})
+reportBenchmark({
+  name: 'a new finding / without the search',
+  ratio: indexed / plain,
+  limit: 1.1,
+  atLeast: false,
+  detail,
+})
 for (const close of teardowns.reverse()) await close()

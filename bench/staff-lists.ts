@@ -54,7 +54,13 @@ async function measure({url, cookies: [cookie]}: FilledDatabase): Promise<void> 
     for (const path of paths) {
       const times = [await time(path), await time(path), await time(path)]
       const limit = Math.max(500, officials / 10)
-      reportBenchmark({name: `ms for ${path}`, ratio: median(times), limit, atLeast: false, detail: `${officials} officials`})
+      reportBenchmark({
+        name: `ms for ${path}`,
+        ratio: median(times),
+        limit,
+        atLeast: false,
+        detail: `${officials} officials`,
+      })
     }
     for (const query of arranged) {
       // The first opening reads all rows. Later ones find the rows in the cache, until a file changes.
@@ -62,7 +68,13 @@ async function measure({url, cookies: [cookie]}: FilledDatabase): Promise<void> 
       const ratios: number[] = []
       for (let round = 0; round < 60; round++) ratios.push((await time(`${plain}?${query}`)) / (await time(plain)))
       const detail = `${officials} officials; the first opening took ${Math.round(first)} ms`
-      reportBenchmark({name: `${query} against the plain list`, ratio: median(ratios), limit: 2, atLeast: false, detail})
+      reportBenchmark({
+        name: `${query} against the plain list`,
+        ratio: median(ratios),
+        limit: 2,
+        atLeast: false,
+        detail,
+      })
     }
   } finally {
     program.kill()

@@ -43,12 +43,17 @@ for (const officials of sizes) {
   const nobody = await serve(t, deps)
   const measured = []
   for (const {account} of demoPeople) {
-    const [today = Number.NaN, own = Number.NaN] = await timesOf(await signedInClient(deps, nobody, account), '/', '/account')
+    const [today = Number.NaN, own = Number.NaN] = await timesOf(
+      await signedInClient(deps, nobody, account),
+      '/',
+      '/account',
+    )
     const detail = `${today.toFixed(1)} against ${own.toFixed(1)} ms; ${officials} more officials, ${findings} findings`
     const limit = account === 'official' ? 2 : 4
     measured.push({name: `Today / own account, ${account}`, ratio: today / own, limit, atLeast: false, detail})
   }
   measured.sort((one, other) => other.ratio - one.ratio)
-  for (const [at, each] of measured.entries()) if (at === 0 || each.limit === 2 || each.ratio > each.limit) reportBenchmark(each)
+  for (const [at, each] of measured.entries())
+    if (at === 0 || each.limit === 2 || each.ratio > each.limit) reportBenchmark(each)
 }
 for (const close of teardowns.reverse()) await close()

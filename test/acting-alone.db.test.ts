@@ -3,8 +3,15 @@
 import test from 'ava'
 import {createSeededRandom} from './fuzz/mutate.ts'
 import type {GainKind} from './support/alone/gains.ts'
-import {confirmOwnActions, finalMoves, type InsiderMove, openingMoves, removalMoves, submitRandomForm} from './support/alone/moves.ts'
-import {type InsiderAccount, insiderAccounts, createInsiderOffice} from './support/alone/office.ts'
+import {
+  confirmOwnActions,
+  finalMoves,
+  type InsiderMove,
+  openingMoves,
+  removalMoves,
+  submitRandomForm,
+} from './support/alone/moves.ts'
+import {createInsiderOffice, type InsiderAccount, insiderAccounts} from './support/alone/office.ts'
 import {createGainOracle} from './support/alone/oracle.ts'
 import {Insider} from './support/alone/player.ts'
 import {onceOf} from './support/database.ts'

@@ -2,7 +2,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {addresses, type TestAccountName, isAccountAllowed} from './support/addresses.ts'
+import {addresses, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
@@ -201,7 +201,8 @@ afterCrawl('each role can open exactly the pages listed for it, as HTML and as J
     const may = addresses[`GET ${path}`]
     if (!may) return statuses.some((status) => status >= 500)
     const isAllowed =
-      isAccountAllowed(may, account) || byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
+      isAccountAllowed(may, account) ||
+      byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
     // A 303 redirects users to their own page.
     const opened = shut.includes(path) ? [409] : [200, 303]
     const expected = isAllowed ? opened : [403, 404]
@@ -214,17 +215,20 @@ afterCrawl('each role can open exactly the pages listed for it, as HTML and as J
   t.true(visits.length > 300 * demoPeople.length)
 })
 
-afterCrawl('confidential text appears in no page or export for a user who cannot read it on the record’s own page', (t, {secrets, visits}) => {
-  for (const secret of secrets) {
-    const finds = visits.filter(({found}) => found.includes(secret))
-    const readers = finds.filter(({path}) => path === secret.page).map(({account}) => account)
-    t.true(readers.length > 0 && readers.length < demoPeople.length, `${readers.length} people read ${secret.what}`)
-    const leaks = finds.filter(({account}) => !readers.includes(account))
-    t.deepEqual(
-      leaks.map(({account, path}) => `${account} finds ${secret.what} at ${path}`),
-      [],
-    )
-  }
-  const packs = visits.filter(({path, found}) => path.endsWith('/pack.pdf') && found.length > 0)
-  t.true(new Set(packs.map(({path}) => path)).size > 1, 'the item’s pack is searched too, and that with its minutes')
-})
+afterCrawl(
+  'confidential text appears in no page or export for a user who cannot read it on the record’s own page',
+  (t, {secrets, visits}) => {
+    for (const secret of secrets) {
+      const finds = visits.filter(({found}) => found.includes(secret))
+      const readers = finds.filter(({path}) => path === secret.page).map(({account}) => account)
+      t.true(readers.length > 0 && readers.length < demoPeople.length, `${readers.length} people read ${secret.what}`)
+      const leaks = finds.filter(({account}) => !readers.includes(account))
+      t.deepEqual(
+        leaks.map(({account, path}) => `${account} finds ${secret.what} at ${path}`),
+        [],
+      )
+    }
+    const packs = visits.filter(({path, found}) => path.endsWith('/pack.pdf') && found.length > 0)
+    t.true(new Set(packs.map(({path}) => path)).size > 1, 'the item’s pack is searched too, and that with its minutes')
+  },
+)

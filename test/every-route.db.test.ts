@@ -3,11 +3,11 @@ import {can, type Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
-import {findOpenAccountId, findAccountActor, sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
-import {listPortals, buildPublicRouter, type Router, loadPortalRoutes, loadModuleRoutes} from '#web'
-import {addresses, type TestAccountName, isAccountAllowed} from './support/addresses.ts'
-import {type TestResponse, type Client, serve} from './support/app.ts'
+import {findAccountActor, findOpenAccountId, sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session/session.store.ts'
+import {buildPublicRouter, listPortals, loadModuleRoutes, loadPortalRoutes, type Router} from '#web'
+import {addresses, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
+import {type Client, serve, type TestResponse} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {seeded} from './support/example.ts'
 import {quick} from './support/marks.ts'
@@ -46,7 +46,11 @@ async function readerFor(deps: Deps, nobody: Client, account: string): Promise<R
   const actor = await findAccountActor(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error(account)
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
-  return {who: account as TestAccountName, client: nobody.as(`${sessionCookie}=${token}`), ability: await deps.abilityOf(actor)}
+  return {
+    who: account as TestAccountName,
+    client: nobody.as(`${sessionCookie}=${token}`),
+    ability: await deps.abilityOf(actor),
+  }
 }
 
 const methodsOf = ({stack}: Router) =>
@@ -65,7 +69,9 @@ const forms = onServer ? [json] : [{}, json]
 quick(test.serial)('every route is listed in the access table, with the roles that may open it', async (t) => {
   const {deps} = house
   const forStrangers = await Promise.all(listPortals(deps).map((portal) => loadPortalRoutes(portal, deps)))
-  const found = [...new Set([await loadModuleRoutes(deps), buildPublicRouter(deps), ...forStrangers].flatMap(methodsOf))].sort()
+  const found = [
+    ...new Set([await loadModuleRoutes(deps), buildPublicRouter(deps), ...forStrangers].flatMap(methodsOf)),
+  ].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 

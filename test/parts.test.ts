@@ -4,7 +4,7 @@ import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'
 import type {TestMark} from './support/marks.ts'
-import {testSuiteParts, findMariadbPart, type TestSuitePart, findSuitePart, partsInFile} from './support/parts.ts'
+import {findMariadbPart, findSuitePart, partsInFile, type TestSuitePart, testSuiteParts} from './support/parts.ts'
 import {allTestFiles} from './support/test-files.ts'
 
 const files = allTestFiles()

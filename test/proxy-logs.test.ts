@@ -98,17 +98,20 @@ async function logsAfterRequests(t: ExecutionContext, site: string): Promise<str
 }
 
 for (const file of ['deploy/nginx.conf', 'docs/operating/scale.md'])
-  withNginx(`with the configuration in ${file}, nginx logs neither one-time links nor visitors' IP addresses`, async (t) => {
-    const text = readText(file)
-    const site = /```nginx\n(.*?)```/s.exec(text)?.[1] ?? text
-    const logs = await logsAfterRequests(t, site)
-    const defaultLogs = await logsAfterRequests(t, site.replace(/^ *(access|error)_log .*/gm, ''))
-    t.regex(logs, /start worker process/)
-    for (const secret of [link, visitorAddress]) {
-      t.true(defaultLogs.includes(secret))
-      t.deepEqual(
-        logs.split('\n').filter((line) => line.includes(secret)),
-        [],
-      )
-    }
-  })
+  withNginx(
+    `with the configuration in ${file}, nginx logs neither one-time links nor visitors' IP addresses`,
+    async (t) => {
+      const text = readText(file)
+      const site = /```nginx\n(.*?)```/s.exec(text)?.[1] ?? text
+      const logs = await logsAfterRequests(t, site)
+      const defaultLogs = await logsAfterRequests(t, site.replace(/^ *(access|error)_log .*/gm, ''))
+      t.regex(logs, /start worker process/)
+      for (const secret of [link, visitorAddress]) {
+        t.true(defaultLogs.includes(secret))
+        t.deepEqual(
+          logs.split('\n').filter((line) => line.includes(secret)),
+          [],
+        )
+      }
+    },
+  )

@@ -7,7 +7,7 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {fetchPageText} from './support/answers.ts'
 import {depsWithDatabase, serve} from './support/app.ts'
-import {giveOrdersInput, readPageJson, postAccepted} from './support/audit/audit-plans.ts'
+import {giveOrdersInput, postAccepted, readPageJson} from './support/audit/audit-plans.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from './support/database.ts'
 import {exampleImageKeys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
@@ -34,7 +34,9 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   // Formats 1 to 3 never ran on MySQL, so their data is loaded into MySQL from a backup.
   const viaBackup = isMysqlPass && format <= 3
   const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
-  const tables = (await readSchemaLines(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
+  const tables = (await readSchemaLines(old))
+    .map((line) => line.split(' ')[0] ?? '')
+    .filter((name) => !worked.has(name))
   const counted = async (db: Deps['db']) => {
     const counts: Record<string, number> = {}
     for (const name of tables) {
@@ -81,45 +83,60 @@ for (const format of releasedFormats.filter((each) => each > 1))
   })
 
 // Format 1 passes through every migration, so this upgrade also runs on MariaDB for every change.
-onBoth(test)('a database of format 1 upgrades without losing data, and its search keys and index are rebuilt', async (t) => {
-  const deps = await opensWhole(t, 1)
-  const {db} = deps
-  const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
-  t.deepEqual(
-    renewals.map(({state}) => state),
-    ['done', 'done'],
-  )
-  const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
-  t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
-  const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
-  for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
-    t.true(
-      (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
-      title,
+onBoth(test)(
+  'a database of format 1 upgrades without losing data, and its search keys and index are rebuilt',
+  async (t) => {
+    const deps = await opensWhole(t, 1)
+    const {db} = deps
+    const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
+    t.deepEqual(
+      renewals.map(({state}) => state),
+      ['done', 'done'],
     )
-  t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
-})
+    const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
+    t.deepEqual(
+      [copies.length, new Set(copies.map(({originId}) => originId)).size],
+      [24, 12],
+      'two copies of each thing',
+    )
+    const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
+    for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
+      t.true(
+        (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
+        title,
+      )
+    t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
+  },
+)
 
-onceOf(test)('after upgrading format 1, a pending audit report can be signed and an engagement awaiting responses can be reported', async (t) => {
-  const db = await releasedDatabase(t, 1)
-  await migrate(db)
-  const deps = depsWithDatabase(db, {keys: exampleImageKeys})
-  const nobody = await serve(t, deps)
-  const as = async (account: string) => ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAccepted>[1]
-  const chief = await as('chief-auditor')
-  const governor = await as('governor')
-  const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
-  const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
-  t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
-  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
+onceOf(test)(
+  'after upgrading format 1, a pending audit report can be signed and an engagement awaiting responses can be reported',
+  async (t) => {
+    const db = await releasedDatabase(t, 1)
+    await migrate(db)
+    const deps = depsWithDatabase(db, {keys: exampleImageKeys})
+    const nobody = await serve(t, deps)
+    const as = async (account: string) =>
+      ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAccepted>[1]
+    const chief = await as('chief-auditor')
+    const governor = await as('governor')
+    const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
+    const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
+    t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+    await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
 
-  const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
-  const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
-  await db.updateTable('engagement').set(over).where('id', '=', id).execute()
-  await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
-  const report = `/audit/engagements/${id}/report`
-  await postAccepted(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
-  t.deepEqual((await readPageJson(chief, report)).blocks, [])
-  const sent = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  t.regex(await fetchPageText(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
-})
+    const {id} = await db
+      .selectFrom('engagement')
+      .select('id')
+      .where('state', '=', 'response')
+      .executeTakeFirstOrThrow()
+    const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
+    await db.updateTable('engagement').set(over).where('id', '=', id).execute()
+    await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
+    const report = `/audit/engagements/${id}/report`
+    await postAccepted(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+    t.deepEqual((await readPageJson(chief, report)).blocks, [])
+    const sent = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+    t.regex(await fetchPageText(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
+  },
+)

@@ -8,14 +8,14 @@ import {conditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} fro
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {equivalentEditions, supersededConditions} from '#core/rules/engine/released-rules.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {applyRuleChanges, toRuleChangeProblems, shippedFingerprint} from '#modules/compliance/change/apply.ts'
+import {applyRuleChanges, shippedFingerprint, toRuleChangeProblems} from '#modules/compliance/change/apply.ts'
 import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import type {RuleEdit} from '#modules/compliance/change/change.ts'
 import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/rule-files.ts'
 import type {Upload} from '#web'
 import {correctedOutcomes} from './support/corrected-outcomes.ts'
 import {releasedFormats} from './support/released-formats.ts'
-import {releasedRules, listRuleVocabulary} from './support/released-rules.ts'
+import {listRuleVocabulary, releasedRules} from './support/released-rules.ts'
 
 const shipped = shippedCatalogue({modules})
 const subjects = [...shipped.subjects.values()]
@@ -124,7 +124,10 @@ test('every released rule parameter and setting keeps the name under which offic
 
 test('released conditions are either current or listed in supersededConditions', (t) => {
   const unlisted = editions.flatMap(({file}) => {
-    const accepted = [...fingerprintsOf(requireCatalogueRule(shipped, file.id).file), ...(supersededConditions[file.id] ?? [])]
+    const accepted = [
+      ...fingerprintsOf(requireCatalogueRule(shipped, file.id).file),
+      ...(supersededConditions[file.id] ?? []),
+    ]
     return fingerprintsOf(file).flatMap((fingerprint) =>
       accepted.includes(fingerprint) ? [] : `${file.id} ${fingerprint}`,
     )

@@ -4,7 +4,7 @@ import {type Module, translator} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {conflict, invalid} from '#lib'
 import {allRoutes} from '#services/api/description.ts'
-import {type Ctx, findFormByAction, type Router, loadModuleRoutes} from '#web'
+import {type Ctx, findFormByAction, loadModuleRoutes, type Router} from '#web'
 import {jsonMimeType, sendPost} from './compare/client.ts'
 import {Crawler, type FoundForm} from './compare/crawler.ts'
 import {routeMatcher} from './compare/routes.ts'
@@ -81,7 +81,8 @@ async function fillAndSend({user, form}: FoundForm) {
   let {fields} = form
   for (let turn = 0; ; turn++) {
     const {status, body, headers} = await sendPost(user, {...form, fields}, jsonMimeType)
-    const error = status >= 400 && headers['content-type']?.startsWith(jsonMimeType) ? JSON.parse(String(body)).error : null
+    const error =
+      status >= 400 && headers['content-type']?.startsWith(jsonMimeType) ? JSON.parse(String(body)).error : null
     const refused = Object.keys(error?.fields ?? {}).filter(Boolean)
     const unseen = refused.filter((name) => !form.controls.some((control) => control.name === name))
     const guess = guesses[turn]
@@ -156,7 +157,10 @@ onceOf(test)(
       const {status, message, unseen} = await fillAndSend(found)
       const isAccepted = status < 400 || message === thai(rolledBack)
       if (isAccepted) accepted.add(routeOf(form.action))
-      const probe = await sendPost(user, {...form, fields: [...form.fields, {name: 'probe', value: 'yes', fixed: true}]})
+      const probe = await sendPost(user, {
+        ...form,
+        fields: [...form.fields, {name: 'probe', value: 'yes', fixed: true}],
+      })
       const {version} = probe.headers
       if (version) versioned++
       const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)

@@ -6,9 +6,16 @@ import '#lib/polyfills.ts'
 import {loadExampleImage} from './support/example-image.ts'
 import {findInstalledProgram} from './support/installed.ts'
 import {formatTestSummary} from './support/outcome.ts'
-import {testSuiteParts, isDatabaseFile, findMariadbPart, type TestSuitePart, findSuitePart, partsInFile} from './support/parts.ts'
+import {
+  findMariadbPart,
+  findSuitePart,
+  isDatabaseFile,
+  partsInFile,
+  type TestSuitePart,
+  testSuiteParts,
+} from './support/parts.ts'
 import {runRecordsFolder} from './support/records.ts'
-import {maxParallelProcesses, testJobOutcomes, runInPool} from './support/services/job-pool.ts'
+import {maxParallelProcesses, runInPool, testJobOutcomes} from './support/services/job-pool.ts'
 import {allTestFiles, findImportingTests, matchesTestSelector} from './support/test-files.ts'
 
 const {values: options, positionals: names} = parseArgs({
@@ -49,14 +56,16 @@ const chosen = ofShard(everyFile.filter((file) => isWhole || names.some((name) =
 const browserParts: TestSuitePart[] = ['browser-main', 'browser-rest', 'every-page']
 
 const parsePart = (name: string): TestSuitePart =>
-  testSuiteParts.find((part) => part === name) ?? refuse(`There is no part ${name}. The parts are: ${testSuiteParts.join(', ')}.`)
+  testSuiteParts.find((part) => part === name) ??
+  refuse(`There is no part ${name}. The parts are: ${testSuiteParts.join(', ')}.`)
 
 function requestedParts(): readonly TestSuitePart[] {
   if (options.part) return options.part.flatMap((list) => list.split(',')).map(parsePart)
   if (options.mysql) return ['mysql']
   if (options.all) return testSuiteParts.filter((part) => part !== 'quick' || !options['after-quick'])
   if (isWhole) return ['quick']
-  const wantsBrowser = names.some((name) => /browser/.test(name)) || chosen.every((file) => matchesTestSelector(file, 'browser'))
+  const wantsBrowser =
+    names.some((name) => /browser/.test(name)) || chosen.every((file) => matchesTestSelector(file, 'browser'))
   const wantsGalera = chosen.every((file) => file.endsWith('.galera.test.ts'))
   return wantsGalera ? ['galera'] : ['quick', 'embedded', ...(wantsBrowser ? browserParts : [])]
 }
@@ -95,7 +104,10 @@ const maxFilesInProcess = 400
 function splitAmongProcesses(files: string[]): string[][] {
   // Files that use the example provinces run last, so that no process sits idle while the provinces are built.
   const last = findImportingTests('test/support/example.ts', files)
-  const count = Math.max(Math.min(maxParallelProcesses, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInProcess))
+  const count = Math.max(
+    Math.min(maxParallelProcesses, Math.ceil(files.length / 8)),
+    Math.ceil(files.length / maxFilesInProcess),
+  )
   return dealt([...files.filter((file) => !last.includes(file)), ...last], count)
 }
 
@@ -113,7 +125,11 @@ const wholeRun = () => together('all tests together', ['test/whole-run.ts'])
 async function embedded(): Promise<void> {
   const files = filesOf(['quick', 'embedded'])
   if (files.length === 0) return
-  if (options.all && parts.includes('embedded') && !(findInstalledProgram('soffice') && findInstalledProgram('pdftotext')))
+  if (
+    options.all &&
+    parts.includes('embedded') &&
+    !(findInstalledProgram('soffice') && findInstalledProgram('pdftotext'))
+  )
     skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
   if (options.all && parts.includes('embedded') && !findInstalledProgram('nginx')) skip('proxy logs', byApt('nginx'))
   if (!options['after-quick']) rmSync(runRecordsFolder, {recursive: true, force: true})

@@ -8,19 +8,23 @@ import {borrowDatabase} from './support/reused-database.ts'
 
 const newFile = async () => (await freshDatabaseUrl()).slice('sqlite:'.length)
 
-onceOf(test)('a reused test database is empty for the next test, and its trail is still protected from deletion', async (t) => {
-  const [first, giveBack] = await borrowDatabase(newFile)
-  await insertExampleUnits(depsWithDatabase(first))
-  t.not((await first.selectFrom('event').select('id').execute()).length, 0)
-  await giveBack()
+onceOf(test)(
+  'a reused test database is empty for the next test, and its trail is still protected from deletion',
+  async (t) => {
+    const [first, giveBack] = await borrowDatabase(newFile)
+    await insertExampleUnits(depsWithDatabase(first))
+    t.not((await first.selectFrom('event').select('id').execute()).length, 0)
+    await giveBack()
 
-  const [second, giveBackAgain] = await borrowDatabase(() => Promise.reject(new Error('it was not reused')))
-  t.teardown(giveBackAgain)
-  for (const table of ['event', 'unit'] as const) t.deepEqual(await second.selectFrom(table).select('id').execute(), [])
-  await insertExampleUnits(depsWithDatabase(second))
-  await t.throwsAsync(second.deleteFrom('event').execute())
-  await t.throwsAsync(first.selectFrom('unit').select('id').execute())
-})
+    const [second, giveBackAgain] = await borrowDatabase(() => Promise.reject(new Error('it was not reused')))
+    t.teardown(giveBackAgain)
+    for (const table of ['event', 'unit'] as const)
+      t.deepEqual(await second.selectFrom(table).select('id').execute(), [])
+    await insertExampleUnits(depsWithDatabase(second))
+    await t.throwsAsync(second.deleteFrom('event').execute())
+    await t.throwsAsync(first.selectFrom('unit').select('id').execute())
+  },
+)
 
 onceOf(test)('the harness fails a test that submits a form with no effective permission check', async (t) => {
   const deps = await testDeps(t)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {serve} from './support/app.ts'
-import {readAuditFigures, type FiguresByPage} from './support/audit/audit-figures.ts'
+import {type FiguresByPage, readAuditFigures} from './support/audit/audit-figures.ts'
 import {readComplianceFigures} from './support/compliance/compliance-figures.ts'
 import {exampleProvince, seeded} from './support/example.ts'
 import {signedInClient} from './support/people.ts'

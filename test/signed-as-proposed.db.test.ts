@@ -8,13 +8,20 @@ import {setUpFindingResponses} from './support/answers.ts'
 import type {Client} from './support/app.ts'
 import {resubmitForm} from './support/audit/audit-corrections.ts'
 import {auditOffice} from './support/audit/audit-office.ts'
-import {planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from './support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+  takeNoteInput,
+} from './support/audit/audit-plans.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from './support/audit/reports.ts'
 import {linkOffice} from './support/damrongtham/links.ts'
 import {pmqaOffice} from './support/duties/pmqa.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from './support/personnel/comparison.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from './support/quality/assessments.ts'
-import {decidingOffice, salaryReductionInput, reprimandInput} from './support/services/decided.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from './support/personnel/comparison.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion, submitPracticeForm} from './support/quality/assessments.ts'
+import {decidingOffice, reprimandInput, salaryReductionInput} from './support/services/disciplinary-decisions.ts'
 import {scan} from './support/services/pen-office.ts'
 
 /**
@@ -88,14 +95,18 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     await resubmitForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
     await postAccepted(t, chief, `${report}/proposal`, up)
     const training = {topic: 'พัสดุ', heldOn: '12/1/2570', hours: '6.5'}
-    const change = () => postAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
+    const change = () =>
+      postAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
     return {deps, office: chief.client, signer: governor.client, change, shows: /6\.5/}
   },
   async 'a quality report after another remedy'(t) {
     const {deps, auditor, chief, governor} = await auditOffice(t)
     const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2570'})
     await submitAllPracticeScores(t, auditor, page, '4')
-    await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
+    await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {
+      gap: 'ขาด',
+      remedy: 'เติม',
+    })
     await submitAssessmentConclusion(t, chief, page, 'สรุป')
     await postAccepted(t, chief, `${page}/proposal`, up)
     const change = () => deps.db.updateTable('improvementAction').set({remedy: 'จ้างที่ปรึกษา'}).execute()
@@ -117,7 +128,8 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     })
     await runJobs(deps)
     await save(`${draft}/proposal`, up)
-    const change = () => insertCompliantOfficial(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
+    const change = () =>
+      insertCompliantOfficial(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
     const isNew = async () => (await latest(deps)).content.includes('พ้นจากการนับ 1')
     const second = await as({roles: ['chief-auditor']})
     return {deps, office: hr, signer: governor, second, change, shows: /มีรายการเพิ่มขึ้น 1 รายการ/, isNew}

@@ -8,7 +8,7 @@ import {join} from 'node:path'
 import {createInterface} from 'node:readline'
 import manifest from '../package.json' with {type: 'json'}
 import {isWindows, tempFolder} from './support/folder.ts'
-import {git, createGitSnapshot} from './support/git.ts'
+import {createGitSnapshot, git} from './support/git.ts'
 
 const root = join(import.meta.dirname, '..')
 const repository = createGitSnapshot(root)

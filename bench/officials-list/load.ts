@@ -7,7 +7,12 @@ export type LoadResult = {perSecond: number; answers: number; bytes: number}
  * Requests `paths` in turn for `ms` milliseconds over one connection for each of the `cookies`, and counts complete
  * answers. @throws on any status but 200
  */
-export function generateLoad(port: number, paths: string[], cookies: readonly string[], ms: number): Promise<LoadResult> {
+export function generateLoad(
+  port: number,
+  paths: string[],
+  cookies: readonly string[],
+  ms: number,
+): Promise<LoadResult> {
   const requestsOf = (cookie: string) =>
     paths.map((path) =>
       Buffer.from(`GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nAccept: text/html\r\nCookie: ${cookie}\r\n\r\n`),

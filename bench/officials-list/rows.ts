@@ -6,9 +6,9 @@ import {writeBuckets} from '#modules/personnel/official/search/bucket.store.ts'
 import {calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
 import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
 import {sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 import {searchText, sortKey} from '#thai'
-import {syntheticId, surnameBegins, surnameEnds, surnameMiddles} from '../invented.ts'
+import {surnameBegins, surnameEnds, surnameMiddles, syntheticId} from '../invented.ts'
 
 const unitCount = 51
 /** The three units whose people the reader may see. */

@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 
 /** How many simulated users copy each demo account. Accounts that are not listed are copied once. */
 const shares: Record<string, number> = {
@@ -35,7 +35,10 @@ export type SimulatedUser = {like: string; accountId: string; officialId: string
  * Adds simulated users. Each copies a demo account's roles and personnel file, or the ordinary official's file if that
  * account has none.
  */
-export async function addSimulatedUsers({db, clock}: Pick<Deps, 'db' | 'clock'>, count: number): Promise<SimulatedUser[]> {
+export async function addSimulatedUsers(
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
+  count: number,
+): Promise<SimulatedUser[]> {
   const accounts = new Map((await db.selectFrom('account').selectAll().execute()).map((row) => [row.accountName, row]))
   const grants = Map.groupBy(await db.selectFrom('roleGrant').selectAll().execute(), ({accountId}) => accountId)
   const people: SimulatedUser[] = []

@@ -4,8 +4,8 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {generateLoad} from '../officials-list/load.ts'
 import {userMixLength} from './office.ts'
-import {createSimulatedBrowser, type Click, planWalk, replayWalk} from './person.ts'
-import {peakMegabytes, processorClock, pidWithChildren} from './usage.ts'
+import {type Click, createSimulatedBrowser, planWalk, replayWalk} from './person.ts'
+import {peakMegabytes, pidWithChildren, processorClock} from './usage.ts'
 import {startVersionServer, type Version} from './version.ts'
 
 export type LoadTestOptions = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
@@ -37,7 +37,10 @@ export async function loadOrPlanWalks(version: Version, people: number): Promise
   return walks
 }
 
-export async function runLoadTest(version: Version, {count, walks, seconds, onMariadb, byPage}: LoadTestOptions): Promise<LoadTestResult> {
+export async function runLoadTest(
+  version: Version,
+  {count, walks, seconds, onMariadb, byPage}: LoadTestOptions,
+): Promise<LoadTestResult> {
   await using server = await startVersionServer(version, count, onMariadb)
   const {origin, people, pid, serverPid} = server
   const walkOf = (nth: number) => walks[nth % walks.length] ?? []

@@ -20,7 +20,13 @@ import {addSimulatedUsers} from './office.ts'
 export type Version = {name: string; tree: string; office: string}
 
 const root = join(import.meta.dirname, '..', '..')
-const sharedBenchFiles = ['copy-rows.ts', 'people/prepare.ts', 'people/server.ts', 'people/office.ts', 'people/person.ts']
+const sharedBenchFiles = [
+  'copy-rows.ts',
+  'people/prepare.ts',
+  'people/server.ts',
+  'people/office.ts',
+  'people/person.ts',
+]
 
 const urlIn = (folder: string) => `sqlite:${join(folder, 'mukda.db')}`
 
@@ -79,7 +85,9 @@ export async function startVersionServer({tree, office}: Version, count: number,
   const folder = started.use(fs.mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))).path
   fs.cpSync(office, folder, {recursive: true})
   const db = openDatabase(urlIn(folder))
-  const people = await db.transaction().execute((writer) => addSimulatedUsers({db: writer, clock: fixedDateClock(testDay)}, count))
+  const people = await db
+    .transaction()
+    .execute((writer) => addSimulatedUsers({db: writer, clock: fixedDateClock(testDay)}, count))
   await db.destroy()
   const server = onMariadb ? started.adopt(await privateServer(), ({stop}) => stop()) : null
   const url = server ? await copyToServer(server.address, tree, folder) : urlIn(folder)
@@ -89,7 +97,12 @@ export async function startVersionServer({tree, office}: Version, count: number,
     [...readStartFlags(tree), ...process.execArgv, 'bench/people/server.ts', testDay],
     {
       cwd: tree,
-      env: {...readAllocatorEnv(tree), ...process.env, ...settings, PROCESSES: (onMariadb && process.env.PROCESSES) || '1'},
+      env: {
+        ...readAllocatorEnv(tree),
+        ...process.env,
+        ...settings,
+        PROCESSES: (onMariadb && process.env.PROCESSES) || '1',
+      },
       stdio: ['ignore', 'pipe', 'inherit'],
     },
   )

@@ -1,13 +1,15 @@
 // Builds abilities from the modules that the office has enabled. Abilities are cached between requests, so this adds no
 // query to a page.
-import {type DefineAbilities, type Deps, rememberEnabledModules, type Module} from '#core'
+import {type DefineAbilities, type Deps, type Module, rememberEnabledModules} from '#core'
 import {createAbilityBuilder} from '#services/accounts'
 
 /**
  * Creates the function that builds a user's ability. A disabled module grants no permissions, so its records appear
  * nowhere, but its prohibitions still apply.
  */
-export function createEnabledModuleAbilities(deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'modulesOff'>): Deps['abilityOf'] {
+export function createEnabledModuleAbilities(
+  deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'modulesOff'>,
+): Deps['abilityOf'] {
   const builders = new Map<string, Deps['abilityOf']>()
   return async (actor, db = deps.db) => {
     const off = await deps.modulesOff(db)

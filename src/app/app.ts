@@ -1,5 +1,5 @@
 import Koa from 'koa'
-import {runReadOnlyRequest, type Deps, isClusterSilent} from '#core'
+import {type Deps, isClusterSilent, runReadOnlyRequest} from '#core'
 import {trafficLogMiddleware} from '#modules/privacy'
 import {authenticate, requireSignIn} from '#services/accounts'
 import {bearerTokenMiddleware} from '#services/api'
@@ -8,19 +8,19 @@ import {fileLimitMiddleware} from '#services/files'
 import {lazyMetricsMiddleware} from '#services/health'
 import {
   assetsMiddleware,
-  requestStateMiddleware,
   bodyMiddleware,
+  buildPublicRouter,
   compressionMiddleware,
   countRequests,
   errorMiddleware,
   healthMiddleware,
   localhostOnly,
-  requestLogMiddleware,
   type Middleware,
   pagesMiddleware,
   portalsMiddleware,
-  buildPublicRouter,
   type RequestState,
+  requestLogMiddleware,
+  requestStateMiddleware,
   requireSameOrigin,
   securityHeaders,
   shedLoad,

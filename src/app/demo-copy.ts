@@ -70,6 +70,7 @@ export async function resetDemoData(dataDir: string, fingerprint: string, write:
   const copy = join(copies, fingerprint)
   if (!existsSync(copy)) await removeRecursively(copies)
   await prepareFolderOnce(copy, write)
-  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) await removeRecursively(join(dataDir, file))
+  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret'])
+    await removeRecursively(join(dataDir, file))
   for (const file of readdirSync(copy)) copyFileSync(join(copy, file), join(dataDir, file))
 }

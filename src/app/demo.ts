@@ -6,9 +6,9 @@ import {parseArgs} from 'node:util'
 import {Worker} from 'node:worker_threads'
 import {type Config, ConfigError, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
-import {calculateDemoFingerprint, removeRecursively, resetDemoData, prepareFolderOnce} from './demo-copy.ts'
-import {startHttpServer, getServerUrl} from './listen.ts'
-import {type DemoProgress, createDemoProgressApp} from './preparing.routes.ts'
+import {calculateDemoFingerprint, prepareFolderOnce, removeRecursively, resetDemoData} from './demo-copy.ts'
+import {getServerUrl, startHttpServer} from './listen.ts'
+import {createDemoProgressApp, type DemoProgress} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
 
 /** The date that the demo treats as today, unless `TODAY` overrides it. It falls in fiscal year 2570. */
@@ -59,7 +59,8 @@ async function start(): Promise<void> {
     return writeProvince(configIn(folder), today)
   }
   if (isDev) await prepareFolderOnce(config.dataDir, write)
-  else await resetDemoData(config.dataDir, calculateDemoFingerprint(join(import.meta.dirname, '..', '..'), today), write)
+  else
+    await resetDemoData(config.dataDir, calculateDemoFingerprint(join(import.meta.dirname, '..', '..'), today), write)
   progress = {step: 'opening', percent: 100}
   const {serve} = await import('./serve.ts')
   const url = await serve(config, {listening: server, beforeJobs: catchUpNightlyJobs})

@@ -31,6 +31,10 @@ export function createDeps(
 
 /** Serialises an error without its SQL statement and values, so that names and ids are not logged. */
 function withoutStatement(error: Error) {
-  const {sql: _sql, sqlMessage: _message, ...serialised} = stdSerializers.err(error) as unknown as Record<string, unknown>
+  const {
+    sql: _sql,
+    sqlMessage: _message,
+    ...serialised
+  } = stdSerializers.err(error) as unknown as Record<string, unknown>
   return serialised
 }

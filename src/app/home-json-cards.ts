@@ -2,7 +2,7 @@
 
 import type {Message} from '#lib'
 import type {BriefingContribution} from '#services/briefing'
-import {type listIncompleteFirstSteps, type Task, filterActionableTasks, isTaskPending} from '#services/tasks'
+import {filterActionableTasks, isTaskPending, type listIncompleteFirstSteps, type Task} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, formatNumber, weekdayOf} from '#thai'
 import {findNavEntry, type NavEntry} from '#web'
 import type {TodayReader} from './today.page.ts'

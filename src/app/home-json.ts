@@ -3,9 +3,9 @@
 import {type Actor, type Deps, type Grant, listEnabledModules, recordKinds, type Translate} from '#core'
 import {findCallerAgencyName} from '#modules/personnel'
 import {readSetting} from '#services/settings'
-import {type Task, isTaskPending} from '#services/tasks'
+import {isTaskPending, type Task} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
-import {type Ctx, listNavEntries, groupIcons, translatorFor} from '#web'
+import {type Ctx, groupIcons, listNavEntries, translatorFor} from '#web'
 import {formatDateWithWeekday} from './today.page.ts'
 
 /** How many upcoming days get their own heading. Tasks due later go into one collapsed group. */

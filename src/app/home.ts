@@ -1,7 +1,7 @@
 // The first page, 'Today'. It collects the tasks of all modules through their hooks.
 
-import {type Deps, type Module, listEnabledModules} from '#core'
-import {decisionsPath, buildSignatureBriefing} from '#services/approvals'
+import {type Deps, listEnabledModules, type Module} from '#core'
+import {buildSignatureBriefing, decisionsPath} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {collectAvailableTasks, listIncompleteFirstSteps} from '#services/tasks'
 import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
@@ -48,7 +48,9 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
     cacheNavCounts(ctx, deps, tasks)
     return show(ctx, deps, 'home', page)
   }
-  const [toSign = null] = tasks.some(({href}) => href === decisionsPath) ? await buildSignatureBriefing(deps, caller) : []
+  const [toSign = null] = tasks.some(({href}) => href === decisionsPath)
+    ? await buildSignatureBriefing(deps, caller)
+    : []
   const cards = buildLegacyHomeCards({tasks, toSign, entries, firstSteps}, reader)
   show(ctx, deps, 'home', {...page, ...cards, ...(await buildLegacyHomeFields(ctx, deps, tasks))})
 }

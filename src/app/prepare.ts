@@ -1,20 +1,20 @@
 import {
+  assertKeysMatchDatabase,
+  assertSchemaComplete,
   type Config,
   cliCommand,
-  assertKeysMatchDatabase,
   confirmKeys,
-  assertSchemaComplete,
   type Deps,
+  findNewestEventId,
   isDiskFullError,
+  listAppliedMigrations,
   type MigrationProgress,
   migrate,
-  findNewestEventId,
   openDatabase,
-  listAppliedMigrations,
   translator,
 } from '#core'
 import {type Keys, readKeys, systemClock} from '#lib'
-import {backUpBeforeUpgrade, type BackupProgressListener, formatBackupProgress} from '#services/backup'
+import {type BackupProgressListener, backUpBeforeUpgrade, formatBackupProgress} from '#services/backup'
 import type {Lang} from '#thai'
 
 /**

@@ -3,7 +3,16 @@
 import Koa from 'koa'
 import {type Config, translator} from '#core'
 import {Refusal, refusalHttpStatus} from '#lib'
-import {assetsMiddleware, requestStateMiddleware, chosenLang, createRenderer, localhostOnly, type RequestState, securityHeaders, wantsJson} from '#web'
+import {
+  assetsMiddleware,
+  chosenLang,
+  createRenderer,
+  localhostOnly,
+  type RequestState,
+  requestStateMiddleware,
+  securityHeaders,
+  wantsJson,
+} from '#web'
 
 /** The progress of preparing the demo. `step` is the current step, labelled by the message `preparing.step.<step>`. */
 export type DemoProgress = {step: string; percent: number}

@@ -9,7 +9,7 @@ import {assertGregorianClock, watchClock} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
-import {startHttpServer, getServerUrl} from './listen.ts'
+import {getServerUrl, startHttpServer} from './listen.ts'
 import {modules} from './modules.ts'
 import {prepareDatabase} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
@@ -48,7 +48,8 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   const answer = createApp(deps, {shedsLoad: true, distribute: workers.distribute}).callback()
   for (const module of deps.modules) await module.start?.(deps)
   await beforeJobs?.(deps)
-  const server = listening?.removeAllListeners('request').on('request', answer) ?? (await startHttpServer(config, answer))
+  const server =
+    listening?.removeAllListeners('request').on('request', answer) ?? (await startHttpServer(config, answer))
   useLittleMemory()
   const jobs = startJobs(deps)
   closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))

@@ -2,13 +2,13 @@
 // calculating them costs as much as the Today page.
 
 import type {Ability, Deps} from '#core'
-import {collectAvailableTasks, buildTaskQueue, type QueuedTask, type Task} from '#services/tasks'
+import {buildTaskQueue, collectAvailableTasks, type QueuedTask, type Task} from '#services/tasks'
 import {
   type Ctx,
-  listNavEntries,
   findNavEntry,
   followsChange,
   hasFlash,
+  listNavEntries,
   type Middleware,
   type NavCounts,
   type NavEntry,
@@ -43,7 +43,8 @@ const pathOf = (href: string) => href.replace(/[?#].*/, '')
 const addressOf = ({href, form = href}: Task) => form
 
 /** The entry of the navigation under which a task is counted. */
-export const findTaskNavEntry = (href: string, entries: readonly NavEntry[]): NavEntry | null => findNavEntry(pathOf(href), entries)
+export const findTaskNavEntry = (href: string, entries: readonly NavEntry[]): NavEntry | null =>
+  findNavEntry(pathOf(href), entries)
 
 function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
   const totals = new Map<string, number>()

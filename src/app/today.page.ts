@@ -2,7 +2,14 @@
 
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
-import {buildTaskQueue, type QueuedTask, taskQueueDays, type TaskQueueSection, type Task, isTaskPending} from '#services/tasks'
+import {
+  buildTaskQueue,
+  isTaskPending,
+  type QueuedTask,
+  type Task,
+  type TaskQueueSection,
+  taskQueueDays,
+} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
 import type {NavEntry} from '#web'
 import {findTaskNavEntry} from './task-counts.ts'
@@ -105,7 +112,9 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
   const firstOverdue = rows.find(({section}) => section === 'overdue')
   const later = queued.filter(({section}) => section === 'later')
   const isNote = (task: Task) =>
-    task.kind ? task.kind === 'note' : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
+    task.kind
+      ? task.kind === 'note'
+      : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
 
   return {
     title: t('home.title'),

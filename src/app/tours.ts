@@ -82,7 +82,10 @@ const demoTours: Tour[] = [
     steps: [
       {name: 'today', path: () => '/#overdue'},
       {name: 'result', path: recordPathOrList('/compliance/results', (deps) => lateProbation(deps).select('id'))},
-      {name: 'file', path: recordPathOrList('/personnel/officials', (deps) => lateProbation(deps).select('subjectId as id'))},
+      {
+        name: 'file',
+        path: recordPathOrList('/personnel/officials', (deps) => lateProbation(deps).select('subjectId as id')),
+      },
       {name: 'order', path: recordPathOrList('/personnel/orders', proposedOrder)},
       {name: 'docket', path: docketPath},
       {name: 'retirements', path: () => '/personnel/officials/retirements'},

@@ -1,10 +1,10 @@
 // Warms up the application after startup, so that the first users do not wait for page code to load and permissions to
 // be calculated.
 import {flushCompileCache} from 'node:module'
-import {runReadOnlyRequest, type Deps} from '#core'
+import {type Deps, runReadOnlyRequest} from '#core'
 import {cachedCaller, maxCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {collectAvailableTasks} from '#services/tasks'
-import {listNavEntries, createIdleWaiter, preloadPages} from '#web'
+import {createIdleWaiter, listNavEntries, preloadPages} from '#web'
 
 /**
  * The number of accounts whose tasks are loaded: enough to cover most roles and for V8 to optimise the home page's
@@ -39,7 +39,8 @@ export async function warmUp(deps: Deps): Promise<void> {
   await preloadPages(deps, yieldToRequests)
   await yieldToRequests()
   for (let at = accountsToTry; at < accounts.length; at += batchSize) {
-    for (const caller of await Promise.all(accounts.slice(at, at + batchSize).map(callerOf))) listNavEntries(deps, caller)
+    for (const caller of await Promise.all(accounts.slice(at, at + batchSize).map(callerOf)))
+      listNavEntries(deps, caller)
     await yieldToRequests()
   }
 }

@@ -7,7 +7,7 @@ import {pipeline} from 'node:stream'
 import {crc32} from 'node:zlib'
 import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
-import {type Middleware, listPortals} from '#web'
+import {listPortals, type Middleware} from '#web'
 
 const {Agent, request} = process.getBuiltinModule('node:http')
 

@@ -31,7 +31,10 @@ type CorrectionOptions<Row, Input, Result, Parent> = {
  * A correction or withdrawal, as returned by `correction` and `withdrawal`. Forms, imports and the demo data all
  * execute it through `run`.
  */
-export type DeclaredCorrection<Row, Input, Result> = Pick<CorrectionOptions<Row, Input, Result, never>, 'version' | 'guard'> & {
+export type DeclaredCorrection<Row, Input, Result> = Pick<
+  CorrectionOptions<Row, Input, Result, never>,
+  'version' | 'guard'
+> & {
   run(tx: Tx, deps: Deps, target: CorrectionTarget, input: Input): Promise<Result>
 }
 
@@ -64,7 +67,10 @@ export function buildCorrectionMethods<Row, Action = never>(rows: RowWriter<Row>
     <Input = object, Result = void, Parent = undefined>(
       declaration: LockStrategy<Row, Action, Parent> & CorrectionOptions<Row, Input, Result, Parent>,
     ): DeclaredCorrection<Row, Input, Result> => {
-      async function lock(tx: Tx, {id, parentId = '', version}: CorrectionTarget): Promise<{row: Row; parent?: Parent}> {
+      async function lock(
+        tx: Tx,
+        {id, parentId = '', version}: CorrectionTarget,
+      ): Promise<{row: Row; parent?: Parent}> {
         if ('lock' in declaration) return {row: await declaration.lock(tx, id, version)}
         if ('lockEntry' in declaration) return {row: await declaration.lockEntry(tx, parentId, id, version)}
         if ('action' in declaration) return {row: await rows.lockForUpdate!(tx, id, declaration.action, version)}

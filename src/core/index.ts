@@ -1,35 +1,49 @@
 // What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
 
 export {cliCommand, demoCommand} from './config/command-name.ts'
-export {type Config, ConfigError, embeddedDatabaseFile, readConfig, redactDatabaseUrl, listOutputFolders} from './config/config.ts'
+export {
+  type Config,
+  ConfigError,
+  embeddedDatabaseFile,
+  listOutputFolders,
+  readConfig,
+  redactDatabaseUrl,
+} from './config/config.ts'
 export {adoptKeys, assertKeysMatchDatabase, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type IdentityProvider, signOnProvider} from './config/provider-config.ts'
 export type {DeclaredCorrection, ReasonOnlyInput} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
+export {batchLookups} from './db/batch-lookups.ts'
 export {awaitStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
 export {createBucketIndex, sumByteLengths, type TrigramTable} from './db/bucket-index.ts'
 export type {Buckets} from './db/buckets.ts'
-export {runReadOnlyRequest, cached} from './db/cache.ts'
-export {maxBatchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
+export {cached, runReadOnlyRequest} from './db/cache.ts'
+export {changeMany, insertMany, maxBatchRows, overwriteMany} from './db/cached-insert.ts'
 export {cachedQuery, cachedRows} from './db/cached-query.ts'
+export {
+  buildConcatenatedQuery,
+  type ConcatenatedColumns,
+  cachedConcatenatedQuery,
+  runConcatenatedQuery,
+} from './db/concatenated-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
   asciiParameter,
-  forceIndexHint,
   columnContains,
+  columnMatchesSearch,
+  forceIndexHint,
+  forceJoinOrder,
+  isDatabaseServer,
   isDatabaseUnavailable,
-  isTableAccessDenied,
-  isDuplicateKeyError,
   isDiskFullError,
+  isDuplicateKeyError,
   isMissingColumnError,
   isMissingTableError,
   isRowReferencedError,
-  isDatabaseServer,
-  forceJoinOrder,
+  isTableAccessDenied,
   likePattern,
   lockRow,
-  columnMatchesSearch,
   openDatabase,
   sqlBangkokDay,
   upsert,
@@ -38,7 +52,13 @@ export {withDeferredIndexes} from './db/indexes.ts'
 export {insertOrRefuse} from './db/insert-or-refuse.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger, localServerFolder} from './db/measure.ts'
 export {isRestoring} from './db/migration-lease.ts'
-export {LaterVersionError, type MigrationProgress, migrate, pendingMigrations, listAppliedMigrations} from './db/migrator.ts'
+export {
+  LaterVersionError,
+  listAppliedMigrations,
+  type MigrationProgress,
+  migrate,
+  pendingMigrations,
+} from './db/migrator.ts'
 export {isClusterSilent} from './db/mysql/dialect.ts'
 export {failoverMs} from './db/mysql/errors.ts'
 export {rawQuery} from './db/raw-query.ts'
@@ -51,70 +71,82 @@ export {connectUnsynced} from './db/sqlite/dialect.ts'
 export {tryAcquireServerLock} from './db/sqlite/one-server.ts'
 export {clearTableChanges} from './db/table-changes.ts'
 export {columnsOfTable} from './db/table-columns.ts'
-export {runConcatenatedQuery, cachedConcatenatedQuery, type ConcatenatedColumns, buildConcatenatedQuery} from './db/texts.ts'
-export {batchLookups} from './db/together.ts'
 export {retryOnLockConflict} from './db/try-again.ts'
 export {createWriteProbe} from './db/write-probe.ts'
-export {entity, buildNameLookup} from './entity.ts'
+export {buildNameLookup, entity} from './entity.ts'
 export {translateCitation} from './i18n/citations.ts'
 export {termsInEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
 export {
   type Deps,
-  rememberEnabledModules,
-  type Module,
-  listEnabledModules,
+  type LoadActorLinks,
   listAbilityModules,
+  listEnabledModules,
+  type Module,
   type ResolveScope,
   recordKinds,
-  type LoadActorLinks,
+  rememberEnabledModules,
 } from './module.ts'
 /** Interfaces that modules extend with `declare module '#core'`. @public */
 export {
   type Abilities,
   type Ability,
   type Action,
-  buildAbility,
-  can,
-  buildFieldPermissionCheck,
-  canSome,
-  type DefineAbilities,
-  type Permissions,
-  grantProvinceKey,
-  type Subject,
   type ActorLinkLists,
   type ActorLinkName,
   type ActorLinks,
+  buildAbility,
+  buildFieldPermissionCheck,
+  can,
+  canSome,
+  type DefineAbilities,
+  grantProvinceKey,
+  type Permissions,
+  type Subject,
 } from './permissions/ability.ts'
 export {
   type Actor,
+  anonymousActor,
   consoleActor,
   type Grant,
   hasRole,
   nameInTrail,
-  anonymousActor,
   type Role,
   roles,
   systemActor,
 } from './permissions/actor.ts'
-export {sqlTrue, type ConditionSource, sqlFalse} from './permissions/conditions.ts'
-export {type Mandate, type MandateKind, mandateKinds, type Office, approverOffices, mandateAgencyKey} from './permissions/mandate.ts'
-export {listPermissionBranches, splitRulesIntoBranches, subqueryHasId, canOnMatchingRows, visible, withoutIndex} from './permissions/visible.ts'
-export {createRowPrecheck} from './permissions/who-has.ts'
-export {awaitPendingAccessRecords, awaitBriefly, recordReadAccess} from './record-access.ts'
+export {type ConditionSource, sqlFalse, sqlTrue} from './permissions/conditions.ts'
+export {
+  approverOffices,
+  type Mandate,
+  type MandateKind,
+  mandateAgencyKey,
+  mandateKinds,
+  type Office,
+} from './permissions/mandate.ts'
+export {createRowPrecheck} from './permissions/row-precheck.ts'
+export {
+  canOnMatchingRows,
+  listPermissionBranches,
+  splitRulesIntoBranches,
+  subqueryHasId,
+  visible,
+  withoutIndex,
+} from './permissions/visible.ts'
+export {awaitBriefly, awaitPendingAccessRecords, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
 export type {Alert, AlertValue, NewEvent} from './trail/event.ts'
-export {serialiseEvent, eventMac} from './trail/event-mac.ts'
+export {eventMac, serialiseEvent} from './trail/event-mac.ts'
 export type {EventTable} from './trail/tables.ts'
 export {
-  listFormerFieldValues,
-  hashPayload,
-  loadRecordEvents,
-  latestEvents,
   findNewestEventId,
-  type Payload,
+  hashPayload,
+  latestEvents,
   listEventPayloads,
+  listFormerFieldValues,
+  loadRecordEvents,
+  type Payload,
 } from './trail/trail.store.ts'
 export {
   type Caller,
@@ -127,8 +159,8 @@ export {
 } from './transaction.ts'
 export {
   assertUnchanged,
-  hasChangedFields,
   type EventExtras,
+  hasChangedFields,
   type NewRow,
   type RowOf,
   withEvents,

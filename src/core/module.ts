@@ -6,7 +6,7 @@ import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import type {Config} from './config/config.ts'
 import type {Reader} from './db/database.ts'
-import type {Ability, DefineAbilities, ActorLinks} from './permissions/ability.ts'
+import type {Ability, ActorLinks, DefineAbilities} from './permissions/ability.ts'
 import type {Actor, Grant} from './permissions/actor.ts'
 import type {RecordKind} from './record-kind.ts'
 import type {Listener, TxDeps} from './transaction.ts'
@@ -57,7 +57,8 @@ export interface Module {
 const enabledModulesByAbility = new WeakMap<Ability, Pick<Deps, 'modules'>>()
 
 /** Records which modules were enabled when this ability was built. */
-export const rememberEnabledModules = (ability: Ability, used: Pick<Deps, 'modules'>): void => void enabledModulesByAbility.set(ability, used)
+export const rememberEnabledModules = (ability: Ability, used: Pick<Deps, 'modules'>): void =>
+  void enabledModulesByAbility.set(ability, used)
 
 /** Lists the modules that the office has enabled. They are known from the caller's ability, so no query is needed. */
 export const listEnabledModules = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>

@@ -14,12 +14,12 @@ import {
 import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
-import {isLockConflictError, isDuplicateKeyError} from './db/dialect.ts'
+import {isDuplicateKeyError, isLockConflictError} from './db/dialect.ts'
 import {transactWithCommitCheck} from './db/mysql/cluster.ts'
 import {retryOnLockConflict} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import {type Alert, isReadAccessEvent, type NewEvent, isClockIndependentEvent} from './trail/event.ts'
+import {type Alert, isClockIndependentEvent, isReadAccessEvent, type NewEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -64,11 +64,16 @@ export type Listener = EventFilter & {listen(tx: Tx, events: readonly RecordedEv
 /** The subjects whose changes a listener handles; by default every event. */
 export type EventFilter = {hears?: readonly string[]}
 
-export const filterListenerEvents = ({hears}: EventFilter, events: readonly RecordedEvent[]): readonly RecordedEvent[] =>
+export const filterListenerEvents = (
+  {hears}: EventFilter,
+  events: readonly RecordedEvent[],
+): readonly RecordedEvent[] =>
   hears ? events.filter(({subject, type}) => hears.includes(subject) && !isReadAccessEvent(type)) : events
 
 /** The part of an event that says which record it is about. */
-export type RecordedEvent = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
+export type RecordedEvent = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {
+  alert?: Alert & {unitId: string | null}
+}
 
 export type TxDeps = {
   db: Kysely<Database>
@@ -85,11 +90,11 @@ export type TxDeps = {
  * @throws Refusal as thrown by `act`, or busy after some seconds; Error if rows were written without an event
  */
 export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
-  retryOnLockConflict(() => transactWithCommitCheck(deps, deps.db.transaction(), (db) => runAttempt(deps, caller, db, act))).catch(
-    (error) => {
-      throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
-    },
-  )
+  retryOnLockConflict(() =>
+    transactWithCommitCheck(deps, deps.db.transaction(), (db) => runAttempt(deps, caller, db, act)),
+  ).catch((error) => {
+    throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
+  })
 
 async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
   let pending: NewEvent[] = []
@@ -129,7 +134,8 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
       pending = []
       if (some.length === 0) return
       const isInDoubt = beganInDoubt || hasClockLeapt()
-      if (isInDoubt && !caller.isReading && !some.every(({type}) => isClockIndependentEvent(type))) throw conflict('refusal.clock')
+      if (isInDoubt && !caller.isReading && !some.every(({type}) => isClockIndependentEvent(type)))
+        throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.
       for (const {type, subject, subjectId, unitId = null, alert} of some)

@@ -261,7 +261,8 @@ const listChangedColumns = (was: Fields, input: Fields): readonly string[] =>
   Object.keys(input).filter((name) => was[name] !== input[name])
 
 /** Whether any field of `input` differs from the stored row. */
-export const hasChangedFields = (row: object, input: object): boolean => listChangedColumns(row as Fields, input as Fields).length > 0
+export const hasChangedFields = (row: object, input: object): boolean =>
+  listChangedColumns(row as Fields, input as Fields).length > 0
 
 /**
  * Checks that the row still has the version that the user saw.

@@ -1,7 +1,7 @@
 // Runs actions as a demo user on a given date, so that the example data is created by the same actions as the pages
 // use.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {type Clock, fixedInstantClock, fixedDateClock} from '#lib'
+import {type Clock, fixedDateClock, fixedInstantClock} from '#lib'
 import {loadActorByUsername} from '#services/accounts'
 import {bangkokDay, type Day} from '#thai'
 
@@ -9,7 +9,8 @@ export async function buildDemoCaller(deps: Deps, actor: Caller['actor']): Promi
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const callerNamed = async (deps: Deps, account: string) => buildDemoCaller(deps, await loadActorByUsername(deps, account))
+export const callerNamed = async (deps: Deps, account: string) =>
+  buildDemoCaller(deps, await loadActorByUsername(deps, account))
 
 /** Runs `act` in a transaction as the named account, using the clock of `deps`. */
 export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {

@@ -1,5 +1,5 @@
 import {type Deps, systemActor, transact} from '#core'
-import {saveMailAddress, listAccountsWithoutEmail} from '#services/mail'
+import {listAccountsWithoutEmail, saveMailAddress} from '#services/mail'
 import {buildDemoCaller} from './acting.ts'
 
 /**

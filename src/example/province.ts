@@ -1,10 +1,17 @@
 import {readFileSync} from 'node:fs'
 import {type Caller, consoleActor, type Deps, type Tx, transact} from '#core'
-import {importOfficials, findOfficialByNationalId, parseUnitsCsv, seedUnits, shippedUnits, findUnitByName} from '#modules/personnel'
-import {confirmGrant, grantRole, createAccount, recordSignIn, getRoleScopeKind} from '#services/accounts'
+import {
+  findOfficialByNationalId,
+  findUnitByName,
+  importOfficials,
+  parseUnitsCsv,
+  seedUnits,
+  shippedUnits,
+} from '#modules/personnel'
+import {confirmGrant, createAccount, getRoleScopeKind, grantRole, recordSignIn} from '#services/accounts'
 import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, buildDemoCaller} from './acting.ts'
+import {buildDemoCaller, callerNamed} from './acting.ts'
 import {exampleLang} from './language.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
 import {readExampleWorkbook} from './workbook.ts'
@@ -18,7 +25,8 @@ export async function seedProvince(program: Deps): Promise<void> {
   await importOfficials(deps, installer, await readExampleWorkbook(), {fileName: 'officials-mukdahan.xlsx'})
   // The governor is created first: no one exists yet to confirm that role, and the governor confirms all other
   // privileged roles.
-  for (const person of [...demoPeople].sort((a, b) => creationPriority(b) - creationPriority(a))) await createAndConfirmPerson(deps, installer, person)
+  for (const person of [...demoPeople].sort((a, b) => creationPriority(b) - creationPriority(a)))
+    await createAndConfirmPerson(deps, installer, person)
 }
 
 const creationPriority = ({role}: DemoPerson) => Number(role === 'governor')

@@ -1,6 +1,6 @@
 // The personnel workbook of the example. The English example imports the same rows with the names in Latin letters.
 import {readFileSync} from 'node:fs'
-import {type Cell, isBadCell, formatCellAsText, type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type Cell, formatCellAsText, isBadCell, type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {cleanText, sortKey} from '#thai'
 import {exampleLang} from './language.ts'

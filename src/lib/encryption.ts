@@ -40,7 +40,9 @@ export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buff
 }
 
 export function unsealBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
-  const decipher = createDecipheriv('aes-256-gcm', getKeyObject(key), sealed.subarray(0, 12)).setAAD(Buffer.from(purpose))
+  const decipher = createDecipheriv('aes-256-gcm', getKeyObject(key), sealed.subarray(0, 12)).setAAD(
+    Buffer.from(purpose),
+  )
   decipher.setAuthTag(sealed.subarray(12, 28))
   const bytes = decipher.update(sealed.subarray(28))
   // `final` only verifies the tag, because GCM buffers no output.

@@ -4,22 +4,38 @@ import './polyfills.ts'
 
 export {createNumberedFile, replaceFile} from './atomic-file.ts'
 export {createObjectCache} from './cache.ts'
-export {addMs, type Clock, fixedInstantClock, fixedDateClock, startOfBangkokDay, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
 export {
-  trustedInstantAfterLeap,
+  addMs,
+  type Clock,
+  dayMs,
+  fixedDateClock,
+  fixedInstantClock,
+  hourMs,
+  minuteMs,
+  startOfBangkokDay,
+  systemClock,
+} from './clock.ts'
+export {
   clockDriftMs,
   hasClockLeapt,
-  isBuddhistClock,
   hasClockLeaptSince,
+  isBuddhistClock,
   requireTrustedClock,
-  trustedNow,
   setTrustedTime,
+  trustedInstantAfterLeap,
+  trustedNow,
 } from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
-export {blindIndex, unsealBytes, seal, sealBytes, unseal} from './encryption.ts'
-export {shortIdCode, idPattern, pluckIds, newId} from './ids.ts'
+export {blindIndex, seal, sealBytes, unseal, unsealBytes} from './encryption.ts'
+export {idPattern, newId, pluckIds, shortIdCode} from './ids.ts'
 export {useLittleMemory} from './little-memory.ts'
-export {maskMailAddress, isMailAddress, maxMailAddressLength, parsePastedAddress, parsePastedAddresses} from './mail-address.ts'
+export {
+  isMailAddress,
+  maskMailAddress,
+  maxMailAddressLength,
+  parsePastedAddress,
+  parsePastedAddresses,
+} from './mail-address.ts'
 export {toClientNetwork} from './network.ts'
 export {once} from './once.ts'
 export {qrPicture} from './qr.ts'
@@ -39,7 +55,7 @@ export {
   refusalHttpStatus,
 } from './refusal.ts'
 export {releasableBytes, releaseBuffer} from './release.ts'
-export {type Keys, derivePurposeKey, readKeys} from './secrets.ts'
-export {type SuppressibleCount, suppressSmallCounts, sumCounts} from './small-numbers.ts'
+export {derivePurposeKey, type Keys, readKeys} from './secrets.ts'
+export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
 export {type AcceptedBy, frozenJsonReader, type Json, readJson} from './stored-json.ts'
 export {hashToken, newToken} from './tokens.ts'

@@ -9,7 +9,8 @@ const pattern = new RegExp(`^${local}(?:\\.${local})*@${label}(?:\\.${label})+$`
 export const isMailAddress = (text: string): boolean => text.length <= maxMailAddressLength && pattern.test(text)
 
 /** Masks an email address, leaving enough for its owner to recognise it: `s…@example.go.th`. */
-export const maskMailAddress = (address: string): string => `${address.slice(0, 1)}…${address.slice(address.lastIndexOf('@'))}`
+export const maskMailAddress = (address: string): string =>
+  `${address.slice(0, 1)}…${address.slice(address.lastIndexOf('@'))}`
 
 /** Outlook's `Name [mailto:a@b]` and `Name (a@b)`. */
 const bracketed = /[[(]([^\s()[\]@]+@[^\s()[\]]+)[\])]/g

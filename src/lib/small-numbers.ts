@@ -3,7 +3,8 @@
 /** A count, or null if it is suppressed. */
 export type SuppressibleCount = number | null
 
-export const sumCounts = (counts: readonly SuppressibleCount[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
+export const sumCounts = (counts: readonly SuppressibleCount[]) =>
+  counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
 /**
  * Replaces counts below `minCount` with null, in a list whose total is known. The suppressed counts add up to at least

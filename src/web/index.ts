@@ -1,18 +1,18 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
-export {type Consequence, acceptsConfirmationQuestions, questionsNotice} from './forms/ask-back.ts'
 export {isSameValue, omitFromBaseline, readBaseline} from './forms/baseline.ts'
+export {acceptsConfirmationQuestions, type Consequence, questionsNotice} from './forms/confirmation-questions.ts'
 export {correctionForm, correctionReason, loadEntry, withdrawalButton, withdrawalForm} from './forms/correction-form.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
-export {type Fields, type Input, parseFields, type VersionedInput, buildFormWidgets} from './forms/field-set.ts'
+export {buildFormWidgets, type Fields, type Input, parseFields, type VersionedInput} from './forms/field-set.ts'
 export {
+  buildTranslatedOptions,
   type FieldDefinition,
   type FormModel,
   type FormValues,
   formModel,
   type Option,
-  buildTranslatedOptions,
   plainOptions,
 } from './forms/form.ts'
 export type {FormDeclaration, ShownForm, Submission} from './forms/form-declaration.ts'
@@ -23,50 +23,71 @@ export {
   type FormResult,
   type FormRoute,
   type FormState,
-  formRoute,
   findFormByAction,
+  formRoute,
   initialFormState,
 } from './forms/form-route.ts'
 export {rowSchema} from './forms/row-schema.ts'
 export {
-  validateRowSelection,
-  readPageOffset,
-  type TickRow,
   type RowSelection,
+  readPageOffset,
   requireSelectedRows,
+  type TickRow,
   tickFields,
   tickPage,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
+  validateRowSelection,
 } from './forms/tick-page.ts'
 export {bodyMiddleware, readUploadedFiles} from './http/body.ts'
+export {uploadMegabytes} from './http/body-limits.ts'
 export {compressionMiddleware} from './http/compress.ts'
-export {type Ctx, idParam, type Middleware, type SignedInAccount, type RequestState, type Upload} from './http/context.ts'
+export {
+  type Ctx,
+  idParam,
+  type Middleware,
+  type RequestState,
+  type SignedInAccount,
+  type Upload,
+} from './http/context.ts'
 export {readCookie} from './http/cookie.ts'
 export {healthMiddleware} from './http/health.ts'
 export {countRequests, createIdleWaiter} from './http/pages-first.ts'
 export {parseQueryParams} from './http/query.ts'
-export {requestStateMiddleware, chosenLang, requestLogMiddleware, setLangCookie} from './http/request.ts'
+export {chosenLang, requestLogMiddleware, requestStateMiddleware, setLangCookie} from './http/request.ts'
 export {Router, type Routes} from './http/router.ts'
 export {localhostOnly, requireSameOrigin, securityHeaders} from './http/security.ts'
-export {uploadMegabytes} from './http/sent.ts'
-export {type ListFilterField, type FiltersPageOptions, filtersForm, filtersPage, isHtmxRequest} from './lists/filters-page.ts'
+export {
+  type FiltersPageOptions,
+  filtersForm,
+  filtersPage,
+  isHtmxRequest,
+  type ListFilterField,
+} from './lists/filters-page.ts'
 export {type Column, type ListPageOptions, listPage, type NamedListItem} from './lists/list-page.ts'
-export {loadEarlierWorkCard, linksToOpenWork, maxOpenItems, buildOpenWorkCard} from './lists/open-work.ts'
+export {buildOpenWorkCard, linksToOpenWork, loadEarlierWorkCard, maxOpenItems} from './lists/open-work.ts'
 export {buildPager, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
-export {type DefinePages, pagesMiddleware, preloadPages, buildPublicRouter, replayFormSubmission, findRoutePattern, loadModuleRoutes} from './module-routes.ts'
+export {
+  buildPublicRouter,
+  type DefinePages,
+  findRoutePattern,
+  loadModuleRoutes,
+  pagesMiddleware,
+  preloadPages,
+  replayFormSubmission,
+} from './module-routes.ts'
 export {releaseRequestSlot, shedLoad} from './overload.ts'
-export {type Panel, type PanelLoader, loadRecordPanels} from './panels.ts'
-export {type Portal, portalsMiddleware, listPortals, loadPortalRoutes} from './portals.ts'
+export {loadRecordPanels, type Panel, type PanelLoader} from './panels.ts'
+export {listPortals, loadPortalRoutes, type Portal, portalsMiddleware} from './portals.ts'
 export {assetsMiddleware, pdfjsUrl} from './rendering/assets.ts'
 export {errorMiddleware} from './rendering/failures.ts'
 export {followsChange, hasFlash} from './rendering/flash.ts'
 export {layoutModel} from './rendering/layout.ts'
-export {listNavEntries, findNavEntry, groupIcons, type NavCounts, type NavEntry} from './rendering/navigation.ts'
-export {type Crumb, redirectAfterChange, type Page, show, translatorFor, wantsJson} from './rendering/page.ts'
-export {type PageReader, type PersonalReader, getPageReader} from './rendering/reader.ts'
+export {findNavEntry, groupIcons, listNavEntries, type NavCounts, type NavEntry} from './rendering/navigation.ts'
+export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJson} from './rendering/page.ts'
+export {getPageReader, type PageReader, type PersonalReader} from './rendering/reader.ts'
 export {createRenderer, trustedHtml} from './rendering/render.ts'
-export {setTourStep, type Tour, tourStepPath, listTours} from './rendering/tour.ts'
+export {listTours, setTourStep, type Tour, tourStepPath} from './rendering/tour.ts'
 export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'
 export {buildStageProgress} from './stages.ts'

@@ -85,7 +85,12 @@ export const findRoutePattern = async (deps: Deps, method: string, path: string)
  * Replays a form submission that was sent to `url` earlier, without affecting the current response.
  * @throws Refusal
  */
-export async function replayFormSubmission(deps: Deps, ctx: Ctx, url: string, sent: Pick<RequestState, 'caller' | 'body' | 'uploads'>) {
+export async function replayFormSubmission(
+  deps: Deps,
+  ctx: Ctx,
+  url: string,
+  sent: Pick<RequestState, 'caller' | 'body' | 'uploads'>,
+) {
   const {pathname: path, searchParams} = new URL(url, 'http://localhost')
   const found = await findRoute(deps, 'POST', path)
   const form = found && findFormByAction(found.router, String(found.route.path))
@@ -114,7 +119,8 @@ export function pagesMiddleware(deps: Deps): Middleware<RequestState> {
     const segment = firstPathSegment(ctx.path)
     const read = bySegment.get(segment)
     if (!read) return next()
-    if (!listEnabledModules(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(segment))) throw moduleDisabledRefusal(ctx)
+    if (!listEnabledModules(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(segment)))
+      throw moduleDisabledRefusal(ctx)
     const {dispatch} = await read()
     return dispatch(ctx as never, next)
   }

@@ -2,7 +2,7 @@
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
 import type {Deps, Reader} from '#core'
-import {toClientNetwork, notFound, once} from '#lib'
+import {notFound, once, toClientNetwork} from '#lib'
 import {readBodyFields} from './http/body.ts'
 import type {RequestState} from './http/context.ts'
 import {Router} from './http/router.ts'

@@ -79,7 +79,10 @@ once(
     await run('seed')
     const file = join(folder, 'people.xlsx')
     const answers = join(folder, 'answers.json')
-    writeFileSync(file, await buildPersonnelWorkbook([personnelWorkbookRow(1, {unit: 'สสจ.'}), personnelWorkbookRow(2, {unit: 'สสจ.'})]))
+    writeFileSync(
+      file,
+      await buildPersonnelWorkbook([personnelWorkbookRow(1, {unit: 'สสจ.'}), personnelWorkbookRow(2, {unit: 'สสจ.'})]),
+    )
     const bring = (...more: string[]) => run('import', 'officials', file, '--json', ...more)
     const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
     writeFileSync(answers, '{')
@@ -94,39 +97,42 @@ once(
   },
 )
 
-once('`rules eval` evaluates one rule or several without a database, and returns the results in input order', async (t) => {
-  const {run, folder} = await commandLine(t)
-  const facts = join(folder, 'facts.json')
-  writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
-  const one = await run(
-    'rules',
-    'eval',
-    'civil-service/retirement-date',
-    '--as-of',
-    '2027-01-15',
-    '--facts',
-    facts,
-    '--json',
-  )
-  t.is(one.code, 1)
-  t.like(one.json(), {rule: 'civil-service/retirement-date', outcome: 'breached'})
-  const many = join(folder, 'many.json')
-  const asOf = '2027-01-15'
-  const id = 'interior/national-id-valid'
-  writeFileSync(
-    many,
-    JSON.stringify([
-      {rule: id, asOf, facts: {nationalId: '1234567890121'}},
-      {rule: 'no/such', asOf, facts: {}},
-    ]),
-  )
-  const answered = await run('rules', 'eval', '--facts', many, '--json')
-  t.is(answered.code, 2)
-  t.is(answered.json().length, 2)
-  t.like(answered.json()[0], {rule: id, outcome: 'met'})
-  t.like(answered.json()[1], {rule: 'no/such'})
-  t.is((await run('rules', 'test')).code, 0)
-})
+once(
+  '`rules eval` evaluates one rule or several without a database, and returns the results in input order',
+  async (t) => {
+    const {run, folder} = await commandLine(t)
+    const facts = join(folder, 'facts.json')
+    writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
+    const one = await run(
+      'rules',
+      'eval',
+      'civil-service/retirement-date',
+      '--as-of',
+      '2027-01-15',
+      '--facts',
+      facts,
+      '--json',
+    )
+    t.is(one.code, 1)
+    t.like(one.json(), {rule: 'civil-service/retirement-date', outcome: 'breached'})
+    const many = join(folder, 'many.json')
+    const asOf = '2027-01-15'
+    const id = 'interior/national-id-valid'
+    writeFileSync(
+      many,
+      JSON.stringify([
+        {rule: id, asOf, facts: {nationalId: '1234567890121'}},
+        {rule: 'no/such', asOf, facts: {}},
+      ]),
+    )
+    const answered = await run('rules', 'eval', '--facts', many, '--json')
+    t.is(answered.code, 2)
+    t.is(answered.json().length, 2)
+    t.like(answered.json()[0], {rule: id, outcome: 'met'})
+    t.like(answered.json()[1], {rule: 'no/such'})
+    t.is((await run('rules', 'test')).code, 0)
+  },
+)
 
 once('invalid arguments exit with 2 and print the correct usage', async (t) => {
   const {run} = await commandLine(t)
@@ -174,24 +180,30 @@ once('the command line prints Thai by default, and English when the .env file se
   t.notRegex(out, /ฐานข้อมูล/)
 })
 
-once('an unknown unit type blocks the unit import until an answers file maps it, and the answer is saved', async (t) => {
-  const {run, folder} = await commandLine(t)
-  const units = join(folder, 'units.csv')
-  const answers = join(folder, 'answers.json')
-  writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
-  const params = await run('seed', units, '--json')
-  t.is(params.code, 1)
-  t.like(params.json(), {added: 0, questions: [{id: 'unitKind:ภูมิภาค', rows: 1}]})
-  writeFileSync(answers, JSON.stringify({'unitKind:ภูมิภาค': 'agency'}))
-  t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
-  t.is((await run('seed', units)).code, 0)
-  t.regex((await run('seed')).err, /เป็นของจังหวัดอื่น/)
-})
+once(
+  'an unknown unit type blocks the unit import until an answers file maps it, and the answer is saved',
+  async (t) => {
+    const {run, folder} = await commandLine(t)
+    const units = join(folder, 'units.csv')
+    const answers = join(folder, 'answers.json')
+    writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
+    const params = await run('seed', units, '--json')
+    t.is(params.code, 1)
+    t.like(params.json(), {added: 0, questions: [{id: 'unitKind:ภูมิภาค', rows: 1}]})
+    writeFileSync(answers, JSON.stringify({'unitKind:ภูมิภาค': 'agency'}))
+    t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
+    t.is((await run('seed', units)).code, 0)
+    t.regex((await run('seed')).err, /เป็นของจังหวัดอื่น/)
+  },
+)
 
 once('with a seal file, both `trail verify` and the standalone script detect a rewritten audit trail', async (t) => {
   const {runIn, folder, url} = await commandLine(t)
   const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
-  const deps = depsWithDatabase(openDatabase(url), {keys: readKeys(readConfig({DATA_DIR: folder}).secretFile), modules: []})
+  const deps = depsWithDatabase(openDatabase(url), {
+    keys: readKeys(readConfig({DATA_DIR: folder}).secretFile),
+    modules: [],
+  })
   t.teardown(() => deps.db.destroy())
   copyFileSync('bin/verify-trail.mjs', join(folder, 'verify.mjs'))
   const outsider = (...files: string[]) =>

@@ -12,7 +12,7 @@ import {dayMs, readKeys} from '#lib'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
-import {hashPassword} from '#services/accounts/password.ts'
+import {hashPassword} from '#services/accounts/password/password.ts'
 import {scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
 import {depsWithDatabase} from '../support/app.ts'
@@ -21,7 +21,7 @@ import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {person} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
 
@@ -110,17 +110,20 @@ async function signIn(nobody: ReturnType<typeof createTestClient>, {accountId}: 
 
 const newAccount = {accountName: 'somchai', name: 'นายสมชาย ใจดี'}
 
-onceOf(test)('a system clock set to a Buddhist Era year is rejected with an explanation before anything is written', async (t) => {
-  const {folder, move, node, run} = machine(t)
-  move(198_327)
-  for (const {code, text} of [await node('src/main.ts'), await run('migrate'), await run('restore', 'README.md')]) {
-    t.is(code, 1)
-    t.regex(text, /the year 25\d\d, which appears to be a Buddhist Era year/)
-  }
-  t.deepEqual(readdirSync(folder), ['days'])
-  move(0)
-  t.is((await run('migrate')).code, 0)
-})
+onceOf(test)(
+  'a system clock set to a Buddhist Era year is rejected with an explanation before anything is written',
+  async (t) => {
+    const {folder, move, node, run} = machine(t)
+    move(198_327)
+    for (const {code, text} of [await node('src/main.ts'), await run('migrate'), await run('restore', 'README.md')]) {
+      t.is(code, 1)
+      t.regex(text, /the year 25\d\d, which appears to be a Buddhist Era year/)
+    }
+    t.deepEqual(readdirSync(folder), ['days'])
+    move(0)
+    t.is((await run('migrate')).code, 0)
+  },
+)
 
 test('after the clock jumps ahead users can sign in and read, but writes and jobs wait until the administrator confirms the date', async (t) => {
   const {db, env, folder, move, start, run, isApplied, official, ...people} = await officeAtWork(t)
@@ -153,42 +156,45 @@ test('after the clock jumps ahead users can sign in and read, but writes and job
   t.is((await run('trail', 'seal', join(folder, 'seal'))).code, 0)
 })
 
-onceOf(test)('a clock that jumps ahead and is corrected while the server runs leaves no future-dated records', async (t) => {
-  const {db, move, start, run, isApplied, admin, hr, official} = await officeAtWork(t)
-  await db
-    .updateTable('roleGrant')
-    .set({fromDay: dayIn(200)})
-    .where('accountId', '=', hr.accountId)
-    .execute()
-  const nobody = await start()
-  move(3650)
-  const inFuture = await signIn(nobody, admin)
-  const early = await (await signIn(nobody, hr)).get(`/personnel/officials/${official.id}`)
-  t.is(early.status, 404, 'her role has not begun')
-  const grant = await db
-    .selectFrom('roleGrant')
-    .select('id')
-    .where('accountId', '=', hr.accountId)
-    .executeTakeFirstOrThrow()
-  const revoked = await inFuture.postJson(`/accounts/grants/${grant.id}/revocation`, {
-    reason: 'ย้าย',
-    orderNumber: '1/2570',
-    version: 1,
-  })
-  t.is(revoked.status, 200)
-  const [link = ''] = /\/links\/\S+/.exec((await run('account', 'link', hr.accountId.toLowerCase())).text) ?? []
-  t.is((await nobody.get(link)).status, 200)
-  t.is((await inFuture.post('/accounts', newAccount)).status, 409)
-  const guess = () => nobody.post('/sign-in', {accountName: admin.accountId.toLowerCase(), password: 'wrong'})
-  await until(async () => (await guess()).status === 429)
-  move(0)
-  t.not((await nobody.get(link)).status, 200)
-  t.is((await inFuture.getJson('/account')).status, 401)
-  t.true((await (await signIn(nobody, admin)).post('/accounts', newAccount)).status < 400)
-  t.true(decodeTime((await findNewestEventId(db)) ?? '') <= Date.now())
-  t.deepEqual(await db.selectFrom('event').select('type').where('at', '>', instantIn(0)).execute(), [])
-  t.false(await isApplied())
-})
+onceOf(test)(
+  'a clock that jumps ahead and is corrected while the server runs leaves no future-dated records',
+  async (t) => {
+    const {db, move, start, run, isApplied, admin, hr, official} = await officeAtWork(t)
+    await db
+      .updateTable('roleGrant')
+      .set({fromDay: dayIn(200)})
+      .where('accountId', '=', hr.accountId)
+      .execute()
+    const nobody = await start()
+    move(3650)
+    const inFuture = await signIn(nobody, admin)
+    const early = await (await signIn(nobody, hr)).get(`/personnel/officials/${official.id}`)
+    t.is(early.status, 404, 'her role has not begun')
+    const grant = await db
+      .selectFrom('roleGrant')
+      .select('id')
+      .where('accountId', '=', hr.accountId)
+      .executeTakeFirstOrThrow()
+    const revoked = await inFuture.postJson(`/accounts/grants/${grant.id}/revocation`, {
+      reason: 'ย้าย',
+      orderNumber: '1/2570',
+      version: 1,
+    })
+    t.is(revoked.status, 200)
+    const [link = ''] = /\/links\/\S+/.exec((await run('account', 'link', hr.accountId.toLowerCase())).text) ?? []
+    t.is((await nobody.get(link)).status, 200)
+    t.is((await inFuture.post('/accounts', newAccount)).status, 409)
+    const guess = () => nobody.post('/sign-in', {accountName: admin.accountId.toLowerCase(), password: 'wrong'})
+    await until(async () => (await guess()).status === 429)
+    move(0)
+    t.not((await nobody.get(link)).status, 200)
+    t.is((await inFuture.getJson('/account')).status, 401)
+    t.true((await (await signIn(nobody, admin)).post('/accounts', newAccount)).status < 400)
+    t.true(decodeTime((await findNewestEventId(db)) ?? '') <= Date.now())
+    t.deepEqual(await db.selectFrom('event').select('type').where('at', '>', instantIn(0)).execute(), [])
+    t.false(await isApplied())
+  },
+)
 
 test('a 30-day shutdown needs no clock confirmation; a backward jump does, and a command confirms it while the server runs', async (t) => {
   const {db, env, move, start, run, isApplied, ...people} = await officeAtWork(t)

@@ -22,27 +22,30 @@ async function columnsAfterToday({db, clock}: Deps): Promise<string[]> {
   return found
 }
 
-onceOf(test)('the example data is complete on the first day of the fiscal year, and when Songkran delays an inquiry', async (t) => {
-  t.timeout(900_000)
-  for (const today of ['2026-10-01', '2027-08-28']) {
-    // `writeExample` is wrapped in a new function, because `seeded` would otherwise reuse the example cached for the
-    // default date.
-    const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
-    t.deepEqual(await columnsAfterToday(deps), [], today)
-    const nobody = await serve(t, deps)
-    for (const {account} of (await nobody.getJson('/demo/people')).json()) {
-      const client = await signedInClient(deps, nobody, account)
-      t.is((await client.get('/')).status, 200, `${today} ${account}`)
-    }
-    const paths = []
-    for (const {account, steps} of (await nobody.getJson('/sign-in')).json().tours) {
-      const client = await signedInClient(deps, nobody, account)
-      for (const at of steps.keys()) {
-        const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
-        t.is((await client.get(path.replace(/#.*/, ''))).status, 200, `${today} ${path}`)
-        paths.push(path)
+onceOf(test)(
+  'the example data is complete on the first day of the fiscal year, and when Songkran delays an inquiry',
+  async (t) => {
+    t.timeout(900_000)
+    for (const today of ['2026-10-01', '2027-08-28']) {
+      // `writeExample` is wrapped in a new function, because `seeded` would otherwise reuse the example cached for the
+      // default date.
+      const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
+      t.deepEqual(await columnsAfterToday(deps), [], today)
+      const nobody = await serve(t, deps)
+      for (const {account} of (await nobody.getJson('/demo/people')).json()) {
+        const client = await signedInClient(deps, nobody, account)
+        t.is((await client.get('/')).status, 200, `${today} ${account}`)
       }
+      const paths = []
+      for (const {account, steps} of (await nobody.getJson('/sign-in')).json().tours) {
+        const client = await signedInClient(deps, nobody, account)
+        for (const at of steps.keys()) {
+          const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
+          t.is((await client.get(path.replace(/#.*/, ''))).status, 200, `${today} ${path}`)
+          paths.push(path)
+        }
+      }
+      t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 14, today)
     }
-    t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 14, today)
-  }
-})
+  },
+)

@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Payload} from '#core'
 import {parseStoredSample} from '#modules/audit/fieldwork/paper/sample.ts'
 import {formatDay} from '#thai'
-import {tourStepPath, listTours} from '#web'
+import {listTours, tourStepPath} from '#web'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {slow} from '../support/marks.ts'
@@ -27,22 +27,25 @@ async function englishDemo(t: ExecutionContext) {
   return {deps, as: (account: string) => signedInClient(deps, nobody, account)}
 }
 
-slow(test)('every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents', async (t) => {
-  const {deps, as} = await englishDemo(t)
-  for (const {account, steps} of listTours(deps)) {
-    const client = await as(account)
-    for (const [at, {name}] of steps.entries()) {
-      const {location} = await client.get(tourStepPath(account, at + 1))
-      const [path = '', fragment] = (location ?? '').split('#')
-      const {status, text} = await client.get(path)
-      const step = `${account} ${name}`
-      t.is(status, 200, step)
-      t.true(thaiPercent(text) <= maxThaiPercent, `${step}: ${thaiPercent(text).toFixed(1)} % Thai`)
-      if (fragment) t.true(text.includes(`id="${fragment}"`), `${step}: #${fragment}`)
-      if (text.match(officialDocument)) t.regex(text, /Official document, in Thai: [A-Z]/, step)
+slow(test)(
+  'every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents',
+  async (t) => {
+    const {deps, as} = await englishDemo(t)
+    for (const {account, steps} of listTours(deps)) {
+      const client = await as(account)
+      for (const [at, {name}] of steps.entries()) {
+        const {location} = await client.get(tourStepPath(account, at + 1))
+        const [path = '', fragment] = (location ?? '').split('#')
+        const {status, text} = await client.get(path)
+        const step = `${account} ${name}`
+        t.is(status, 200, step)
+        t.true(thaiPercent(text) <= maxThaiPercent, `${step}: ${thaiPercent(text).toFixed(1)} % Thai`)
+        if (fragment) t.true(text.includes(`id="${fragment}"`), `${step}: #${fragment}`)
+        if (text.match(officialDocument)) t.regex(text, /Official document, in Thai: [A-Z]/, step)
+      }
     }
-  }
-})
+  },
+)
 
 slow(test)('an English search finds an audit by its title and a unit by its English name', async (t) => {
   const client = await (await englishDemo(t)).as('chief-auditor')
@@ -86,13 +89,16 @@ slow(test)('the audit trail list and the event page show an example event’s fi
   }
 })
 
-slow(test)('the history of the external assessment does not show the translation of its steps as an edit', async (t) => {
-  const client = await (await englishDemo(t)).as('chief-auditor')
-  const {location} = await client.get(tourStepPath('chief-auditor', 8))
-  const {text} = await client.get(location ?? '')
-  t.regex(text, /Agree terms/)
-  t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
-})
+slow(test)(
+  'the history of the external assessment does not show the translation of its steps as an edit',
+  async (t) => {
+    const client = await (await englishDemo(t)).as('chief-auditor')
+    const {location} = await client.get(tourStepPath('chief-auditor', 8))
+    const {text} = await client.get(location ?? '')
+    t.regex(text, /Agree terms/)
+    t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
+  },
+)
 
 slow(test)('each finding on late delivery names a stage that is in the sample of its audit', async (t) => {
   const {deps} = await englishDemo(t)
@@ -105,7 +111,9 @@ slow(test)('each finding on late delivery names a stage that is in the sample of
     .execute()
   t.is(rows.length, 2)
   for (const {conditionFound, sample} of rows) {
-    const isSampled = parseStoredSample(sample)?.drawn.some(({number}) => conditionFound?.startsWith(`Stage ${number} `))
+    const isSampled = parseStoredSample(sample)?.drawn.some(({number}) =>
+      conditionFound?.startsWith(`Stage ${number} `),
+    )
     t.true(isSampled, conditionFound ?? '')
   }
 })

@@ -4,7 +4,7 @@ import {demoPeople} from '#example/people.ts'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {searchResultUrls, buildSearchUrl} from '../support/services/search.ts'
+import {buildSearchUrl, searchResultUrls} from '../support/services/search.ts'
 import {downloadWorkbookAsCsv} from '../support/traces.ts'
 
 test('an inbox that is empty for the user is left out of the menu', async (t) => {
@@ -45,7 +45,9 @@ test('a search for an audit body’s abbreviation returns its findings and sugge
   t.true(all.includes(finding ?? ''))
   t.deepEqual(await searchResultUrls(chief, 'สตง. 0056มห/88', only), [finding])
   t.deepEqual(await searchResultUrls(chief, 'สตง', {...only, to: '1/1/2560'}), [])
-  t.false((await searchResultUrls(await signedInClient(deps, nobody, 'unit-head'), 'สตง', only)).includes(finding ?? ''))
+  t.false(
+    (await searchResultUrls(await signedInClient(deps, nobody, 'unit-head'), 'สตง', only)).includes(finding ?? ''),
+  )
   const head = await signedInClient(deps, nobody, 'hr-head')
   for (const q of ['สตง', 'สตง.']) {
     t.deepEqual((await head.getJson(buildSearchUrl(q))).json().similar, [], q)
@@ -62,7 +64,11 @@ test('the export of resolutions applies the current search, and returns 404 to u
     const {text} = await downloadWorkbookAsCsv(secretary, page.export.href)
     t.true(text.includes(page.items[0].committee), path)
     const counted = (await secretary.getJson(`${path}${path.includes('?') ? '&' : '?'}countBy=committee`)).json()
-    t.regex((await downloadWorkbookAsCsv(secretary, counted.export.href)).text, new RegExp(`\nรวม,${counted.total}\\b`), path)
+    t.regex(
+      (await downloadWorkbookAsCsv(secretary, counted.export.href)).text,
+      new RegExp(`\nรวม,${counted.total}\\b`),
+      path,
+    )
   }
   const head = await signedInClient(deps, nobody, 'hr-head')
   for (const path of ['/resolutions', '/resolutions/tasks']) t.is((await head.get(`${path}/export.xlsx`)).status, 404)

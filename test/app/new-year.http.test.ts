@@ -65,7 +65,11 @@ test('three new-year forms draft the audit plan and all agreements, and every ch
     const ticks = (form as FormModel).list
       .filter(({kind}) => kind === 'checkboxes')
       .map(({name, options}) => [name, options.flatMap(({selected, value}) => (selected ? value : []))])
-    t.is((await client.post(href, {...prefilledValues(form), ...Object.fromEntries(ticks), ...typed})).status, 303, name)
+    t.is(
+      (await client.post(href, {...prefilledValues(form), ...Object.fromEntries(ticks), ...typed})).status,
+      303,
+      name,
+    )
     const after = await stepsOf(client)
     t.is(after[name]?.state, 'done', name)
     for (const {href} of Object.values(after)) t.is((await client.get(href)).status, 200, href)

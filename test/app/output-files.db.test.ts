@@ -50,18 +50,21 @@ onceOf(test)('from the wrong folder no command creates a database or replaces a 
   t.notDeepEqual(contents(), before)
 })
 
-onceOf(test)('a file with newer data is not overwritten with older data, and no command overwrites the key file', async (t) => {
-  const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
-  cpSync(folder, otherFolder, {recursive: true})
-  await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
-  for (const command of historyCommands) t.is((await writeIn(folder, command)).code, 0)
-  const before = contents()
-  for (const command of historyCommands) {
-    t.regex((await writeIn(otherFolder, command)).err, /was not overwritten/)
-    t.regex((await runIn(folder, ...command, 'data/secret')).err, /was not overwritten/)
-  }
-  t.deepEqual(contents(), before)
-})
+onceOf(test)(
+  'a file with newer data is not overwritten with older data, and no command overwrites the key file',
+  async (t) => {
+    const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
+    cpSync(folder, otherFolder, {recursive: true})
+    await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
+    for (const command of historyCommands) t.is((await writeIn(folder, command)).code, 0)
+    const before = contents()
+    for (const command of historyCommands) {
+      t.regex((await writeIn(otherFolder, command)).err, /was not overwritten/)
+      t.regex((await runIn(folder, ...command, 'data/secret')).err, /was not overwritten/)
+    }
+    t.deepEqual(contents(), before)
+  },
+)
 
 test('a database without tables is not backed up', async (t) => {
   const {runIn, folder} = await commandLine(t, {DATABASE_URL: await emptyDatabaseUrl()})

@@ -1,6 +1,6 @@
 import {Agent} from 'node:http'
 import test, {type ExecutionContext} from 'ava'
-import {startHttpServer, getServerUrl} from '#app/listen.ts'
+import {getServerUrl, startHttpServer} from '#app/listen.ts'
 import {createDemoProgressApp} from '#app/preparing.routes.ts'
 import {readConfig} from '#core'
 import {exampleSeedSteps} from '#example'
@@ -40,10 +40,13 @@ test('every step of the preparation has a label', async (t) => {
     t.is((await (await preparing(t, {step, percent: 0})).get('/')).status, 503, step)
 })
 
-quick(test)('while the demo is being prepared, JSON requests report it as unavailable, and an unknown Host header gets 403', async (t) => {
-  const client = await preparing(t)
-  const health = await client.get('/health')
-  t.deepEqual([health.status, health.json()], [503, {status: 'preparing'}])
-  t.like((await client.postJson('/demo/sign-in')).json(), {error: {kind: 'unavailable'}, step: 'audit', percent: 25})
-  t.is((await client.get('/', {host: 'other.example'})).status, 403)
-})
+quick(test)(
+  'while the demo is being prepared, JSON requests report it as unavailable, and an unknown Host header gets 403',
+  async (t) => {
+    const client = await preparing(t)
+    const health = await client.get('/health')
+    t.deepEqual([health.status, health.json()], [503, {status: 'preparing'}])
+    t.like((await client.postJson('/demo/sign-in')).json(), {error: {kind: 'unavailable'}, step: 'audit', percent: 25})
+    t.is((await client.get('/', {host: 'other.example'})).status, 403)
+  },
+)

@@ -61,72 +61,84 @@ function release(t: ExecutionContext, commit: string): string | null {
 
 const once = onceOf(test)
 
-once('`backup`, `doctor` and `trail verify` work on the database of an older release without changing it', async (t) => {
-  const {db, run, folder, copies} = await oldInstallation(t, 2)
-  const before = await summariseDatabase(db)
-  t.is((await run(['backup', join(folder, 'own')])).code, 0)
-  const {out, err} = await run(['doctor'])
-  t.regex(err, /This command does not change it/)
-  t.regex(out, /– migrations: .*0092/)
-  t.notRegex(out, /The check could not be run/)
-  t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
-  t.deepEqual(await summariseDatabase(db), before)
-  t.deepEqual(copies(), [])
-  await sql`delete from event_payload where event_id = (select min(event_id) from event_payload)`.execute(db)
-  t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: false})
-})
+once(
+  '`backup`, `doctor` and `trail verify` work on the database of an older release without changing it',
+  async (t) => {
+    const {db, run, folder, copies} = await oldInstallation(t, 2)
+    const before = await summariseDatabase(db)
+    t.is((await run(['backup', join(folder, 'own')])).code, 0)
+    const {out, err} = await run(['doctor'])
+    t.regex(err, /This command does not change it/)
+    t.regex(out, /– migrations: .*0092/)
+    t.notRegex(out, /The check could not be run/)
+    t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
+    t.deepEqual(await summariseDatabase(db), before)
+    t.deepEqual(copies(), [])
+    await sql`delete from event_payload where event_id = (select min(event_id) from event_payload)`.execute(db)
+    t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: false})
+  },
+)
 
-test.serial('a resumed upgrade keeps its first pre-upgrade backup, and the previous release can restore that backup', async (t) => {
-  const {db, run, copies, folder} = await oldInstallation(t, 3)
-  const before = await summariseDatabase(db)
-  const away = {BACKUP_DIR: join(folder, 'secret', 'away')}
-  const failure = await withInterruptedMigration(db, '0150-leave-as-known', () => run(['migrate'], away))
-  t.regex(failure.err, /before-upgrade-0\.145.*Upgrading 1\/\d+ 0146.*0150-leave-as-known failed \(power cut/s)
-  const [copy = ''] = copies()
-  const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
-  t.is(code, 0, err)
-  t.truthy(JSON.parse(out))
-  t.regex(err, /Upgrading 1\/\d+ 0150.*Upgrade complete/s)
-  t.deepEqual(copies(), [copy])
+test.serial(
+  'a resumed upgrade keeps its first pre-upgrade backup, and the previous release can restore that backup',
+  async (t) => {
+    const {db, run, copies, folder} = await oldInstallation(t, 3)
+    const before = await summariseDatabase(db)
+    const away = {BACKUP_DIR: join(folder, 'secret', 'away')}
+    const failure = await withInterruptedMigration(db, '0150-leave-as-known', () => run(['migrate'], away))
+    t.regex(failure.err, /before-upgrade-0\.145.*Upgrading 1\/\d+ 0146.*0150-leave-as-known failed \(power cut/s)
+    const [copy = ''] = copies()
+    const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
+    t.is(code, 0, err)
+    t.truthy(JSON.parse(out))
+    t.regex(err, /Upgrading 1\/\d+ 0150.*Upgrade complete/s)
+    t.deepEqual(copies(), [copy])
 
-  // No earlier release supported MySQL.
-  const old = isMysqlPass ? null : release(t, '27743b3f')
-  const back = {DATABASE_URL: await emptyDatabaseUrl()}
-  t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
-  const restored = openDatabase(back.DATABASE_URL)
-  t.teardown(() => restored.destroy())
-  t.deepEqual(await summariseDatabase(restored), before)
-})
+    // No earlier release supported MySQL.
+    const old = isMysqlPass ? null : release(t, '27743b3f')
+    const back = {DATABASE_URL: await emptyDatabaseUrl()}
+    t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
+    const restored = openDatabase(back.DATABASE_URL)
+    t.teardown(() => restored.destroy())
+    t.deepEqual(await summariseDatabase(restored), before)
+  },
+)
 
-once('if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed', async (t) => {
-  const {db, run, folder, copies} = await oldInstallation(t, 1)
-  await confirmKeys(db, exampleImageKeys, '')
-  const pending = await pendingMigrations(db)
-  const noKey = {SECRET_FILE: join(folder, 'other')}
-  t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)
-  const noFolder = {SECRET_FILE: join(folder, 'secret'), DATA_DIR: join(folder, 'secret', 'data')}
-  t.regex((await run(['migrate'], noFolder)).err, /The upgrade did not start.*mkdir.*BACKUP_DIR/)
-  t.deepEqual(JSON.parse((await run(['migrate', '--no-copy', '--json'], noKey)).out), {migrations: pending})
-  t.deepEqual(copies(), [])
-})
+once(
+  'if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed',
+  async (t) => {
+    const {db, run, folder, copies} = await oldInstallation(t, 1)
+    await confirmKeys(db, exampleImageKeys, '')
+    const pending = await pendingMigrations(db)
+    const noKey = {SECRET_FILE: join(folder, 'other')}
+    t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)
+    const noFolder = {SECRET_FILE: join(folder, 'secret'), DATA_DIR: join(folder, 'secret', 'data')}
+    t.regex((await run(['migrate'], noFolder)).err, /The upgrade did not start.*mkdir.*BACKUP_DIR/)
+    t.deepEqual(JSON.parse((await run(['migrate', '--no-copy', '--json'], noKey)).out), {migrations: pending})
+    t.deepEqual(copies(), [])
+  },
+)
 
-once('changes made after a failed upgrade cause a new pre-upgrade backup, which can be restored without upgrading', async (t) => {
-  const {db, run, copies} = await oldInstallation(t, 1)
-  const fail = () => withInterruptedMigration(db, '0042-issued-paper', () => run(['migrate']))
-  await fail()
-  const [first] = copies()
-  const event = await db.selectFrom('event').selectAll().limit(1).executeTakeFirstOrThrow()
-  await db
-    .insertInto('event')
-    .values({...event, id: '0'.repeat(26)})
-    .execute()
-  await fail()
-  const url = await emptyDatabaseUrl()
-  await run(['restore', copies().find((file) => file !== first) ?? '', '--no-upgrade'], {DATABASE_URL: url})
-  const restored = openDatabase(url)
-  t.teardown(() => restored.destroy())
-  t.deepEqual(await summariseDatabase(restored), await summariseDatabase(db))
-})
+once(
+  'changes made after a failed upgrade cause a new pre-upgrade backup, which can be restored without upgrading',
+  async (t) => {
+    const {db, run, copies} = await oldInstallation(t, 1)
+    const fail = () => withInterruptedMigration(db, '0042-issued-paper', () => run(['migrate']))
+    await fail()
+    const [first] = copies()
+    const event = await db.selectFrom('event').selectAll().limit(1).executeTakeFirstOrThrow()
+    await db
+      .insertInto('event')
+      .values({...event, id: '0'.repeat(26)})
+      .execute()
+    await fail()
+    const url = await emptyDatabaseUrl()
+    await run(['restore', copies().find((file) => file !== first) ?? '', '--no-upgrade'], {DATABASE_URL: url})
+    const restored = openDatabase(url)
+    t.teardown(() => restored.destroy())
+    t.deepEqual(await summariseDatabase(restored), await summariseDatabase(db))
+  },
+)
 
 once('an empty database is migrated without a pre-upgrade backup', async (t) => {
   const {run, copies} = installation(t, await emptyDatabaseUrl())

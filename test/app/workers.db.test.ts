@@ -25,53 +25,56 @@ quick(test)('PROCESSES defaults to 1, and a higher value requires a database ser
   t.throws(() => readConfig({DATABASE_URL, PROCESSES: '0'}), {message: /PROCESSES="0"/})
 })
 
-onServer(test)('a session’s requests always go to the same worker, and are still served while that worker is replaced', async (t) => {
-  t.timeout(120_000)
-  const DATA_DIR = tempFolder(t)
-  const config = readConfig({DATA_DIR, DATABASE_URL: await freshDatabaseUrl(), PROCESSES: '2', LOG_LEVEL: 'silent'})
-  const logged: {msg: string; worker: number}[] = []
-  async function next(message: string): Promise<number> {
-    for (;;) {
-      const line = logged.shift()
-      if (line?.msg === message) return line.worker
-      await pause(20)
+onServer(test)(
+  'a session’s requests always go to the same worker, and are still served while that worker is replaced',
+  async (t) => {
+    t.timeout(120_000)
+    const DATA_DIR = tempFolder(t)
+    const config = readConfig({DATA_DIR, DATABASE_URL: await freshDatabaseUrl(), PROCESSES: '2', LOG_LEVEL: 'silent'})
+    const logged: {msg: string; worker: number}[] = []
+    async function next(message: string): Promise<number> {
+      for (;;) {
+        const line = logged.shift()
+        if (line?.msg === message) return line.worker
+        await pause(20)
+      }
     }
-  }
-  const deps = createDeps(config, modules, {log: pino({}, {write: (line) => logged.push(JSON.parse(line))})})
-  t.teardown(() => deps.db.destroy())
-  const workers = createWorkerPool(deps)
-  t.teardown(workers.stop)
-  const inMain: string[] = []
-  const server = createApp(deps, {
-    distribute: (ctx, serve) =>
-      workers.distribute(ctx, () => {
-        inMain.push(ctx.path)
-        return serve()
-      }),
-  }).listen(0, '127.0.0.1')
-  t.teardown(() => void server.close())
-  await once(server, 'listening')
-  let {cookie} = await person(deps)
-  while (crc32(cookie.split('=')[1] ?? '') % 2) ({cookie} = await person(deps))
-  const client = createTestClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, new Agent(), cookie)
+    const deps = createDeps(config, modules, {log: pino({}, {write: (line) => logged.push(JSON.parse(line))})})
+    t.teardown(() => deps.db.destroy())
+    const workers = createWorkerPool(deps)
+    t.teardown(workers.stop)
+    const inMain: string[] = []
+    const server = createApp(deps, {
+      distribute: (ctx, serve) =>
+        workers.distribute(ctx, () => {
+          inMain.push(ctx.path)
+          return serve()
+        }),
+    }).listen(0, '127.0.0.1')
+    t.teardown(() => void server.close())
+    await once(server, 'listening')
+    let {cookie} = await person(deps)
+    while (crc32(cookie.split('=')[1] ?? '') % 2) ({cookie} = await person(deps))
+    const client = createTestClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, new Agent(), cookie)
 
-  workers.start()
-  const first = await next('worker ready')
-  t.is((await client.get('/account')).status, 200)
-  await client.get('/Tell')
-  await client.as(null).get('/sign-in')
-  t.deepEqual(inMain.splice(0), ['/Tell', '/sign-in'])
+    workers.start()
+    const first = await next('worker ready')
+    t.is((await client.get('/account')).status, 200)
+    await client.get('/Tell')
+    await client.as(null).get('/sign-in')
+    t.deepEqual(inMain.splice(0), ['/Tell', '/sign-in'])
 
-  process.kill(first, 'SIGKILL')
-  await next('worker ended')
-  t.is((await client.get('/account')).status, 200)
-  t.deepEqual(inMain.splice(0), ['/account'])
+    process.kill(first, 'SIGKILL')
+    await next('worker ended')
+    t.is((await client.get('/account')).status, 200)
+    t.deepEqual(inMain.splice(0), ['/account'])
 
-  const second = await next('worker ready')
-  t.is((await client.post('/sign-out', {}, {'x-forwarded-for': '127.0.0.9'})).status, 303)
-  t.deepEqual(inMain, [])
-  await workers.stop()
-  t.throws(() => process.kill(second, 0))
-  const noted = await deps.db.selectFrom('trafficLine').select('address').where('method', '=', 'POST').execute()
-  t.deepEqual(noted, [{address: '127.0.0.1'}], 'written before the end, with the true sender')
-})
+    const second = await next('worker ready')
+    t.is((await client.post('/sign-out', {}, {'x-forwarded-for': '127.0.0.9'})).status, 303)
+    t.deepEqual(inMain, [])
+    await workers.stop()
+    t.throws(() => process.kill(second, 0))
+    const noted = await deps.db.selectFrom('trafficLine').select('address').where('method', '=', 'POST').execute()
+    t.deepEqual(noted, [{address: '127.0.0.1'}], 'written before the end, with the true sender')
+  },
+)

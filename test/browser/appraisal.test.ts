@@ -2,9 +2,9 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
 import {screeningCommittee} from '../support/integrity/screening.ts'
-import {appraisalOffice, runJobsOrFail, provinceName} from '../support/performance/appraisals.ts'
+import {appraisalOffice, provinceName, runJobsOrFail} from '../support/performance/appraisals.ts'
 import {setUpBrowserApp} from './support.ts'
-import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
+import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 const today = '5/4/2570'

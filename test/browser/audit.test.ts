@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {textboxByLabel, clickMenuEntry, mainHeading} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {clickMenuEntry, mainHeading, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 

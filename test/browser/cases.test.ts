@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {checkSecretRecords} from '#modules/compliance'
 import type {DocketStepName} from '#modules/integrity/docket/details.ts'
-import {openActionsMenu, openTab} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openActionsMenu, openTab} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
@@ -183,26 +183,29 @@ async function resolve(t: ExecutionContext, accused: string, text: string, lette
 const byHand = {way: 'hand'}
 const charge = {whenWhere: 'พฤศจิกายน 2569 ที่สำนักงาน', words: 'เอกสารของสำนักงานและถ้อยคำของพยาน', answerDays: '15'}
 
-test.serial('a minor disciplinary case ends with a salary deduction, which appears in the personnel file', async (t) => {
-  const {enter, take, takeOther, fileOf, isFinal} = await office(t)
-  const accused = 'อรทัย แก้วราชวงศ์'
-  const matter = {title: 'มาทำงานสายเป็นประจำ', category: 'conduct', what: 'ช่องรับเรื่องเปิดหลังสิบนาฬิกาเกือบทุกวัน'}
-  await enter({channel: 'letter', ...matter, accused, signed: 'yes', name: 'นายมานพ รอนาน'})
-  await take('screened', {marks: [], end: 'ours', words: 'ตรวจสอบกับบัญชีลงเวลาได้'})
-  await takeOther('grounds-decided', {grounds: 'minor', words: 'บัญชีลงเวลาตรงกับคำร้อง'})
-  await take('charged', {...charge, act: 'มาสายสิบสองครั้งในเดือนเดียว', section: 'มาตรา 82 (5)'})
-  await take('charge-served', byHand)
-  await take('heard', {answer: 'admits', words: 'ต้องส่งบุตรไปโรงเรียน'})
-  await take('penalty-ordered', {penalty: 'ตัดเงินเดือน', cutPercent: '2', cutMonths: '1', words: 'มาสายสิบสองครั้ง'})
-  t.regex((await fileOf(accused)).record, /ตัดเงินเดือน.*ร้อยละ 2 เป็นเวลา 1 เดือน/s)
-  await take('penalty-served', byHand)
-  await take('payer-told', {to: 'คลังจังหวัดมุกดาหาร'})
-  await take('reported-up')
-  await take('superior-answered', {letter: 'มท 0202/55', answer: 'stands'})
-  await take('closed')
-  await takeOther('told', {words: 'ได้ดำเนินการทางวินัยแล้ว'})
-  await isFinal()
-})
+test.serial(
+  'a minor disciplinary case ends with a salary deduction, which appears in the personnel file',
+  async (t) => {
+    const {enter, take, takeOther, fileOf, isFinal} = await office(t)
+    const accused = 'อรทัย แก้วราชวงศ์'
+    const matter = {title: 'มาทำงานสายเป็นประจำ', category: 'conduct', what: 'ช่องรับเรื่องเปิดหลังสิบนาฬิกาเกือบทุกวัน'}
+    await enter({channel: 'letter', ...matter, accused, signed: 'yes', name: 'นายมานพ รอนาน'})
+    await take('screened', {marks: [], end: 'ours', words: 'ตรวจสอบกับบัญชีลงเวลาได้'})
+    await takeOther('grounds-decided', {grounds: 'minor', words: 'บัญชีลงเวลาตรงกับคำร้อง'})
+    await take('charged', {...charge, act: 'มาสายสิบสองครั้งในเดือนเดียว', section: 'มาตรา 82 (5)'})
+    await take('charge-served', byHand)
+    await take('heard', {answer: 'admits', words: 'ต้องส่งบุตรไปโรงเรียน'})
+    await take('penalty-ordered', {penalty: 'ตัดเงินเดือน', cutPercent: '2', cutMonths: '1', words: 'มาสายสิบสองครั้ง'})
+    t.regex((await fileOf(accused)).record, /ตัดเงินเดือน.*ร้อยละ 2 เป็นเวลา 1 เดือน/s)
+    await take('penalty-served', byHand)
+    await take('payer-told', {to: 'คลังจังหวัดมุกดาหาร'})
+    await take('reported-up')
+    await take('superior-answered', {letter: 'มท 0202/55', answer: 'stands'})
+    await take('closed')
+    await takeOther('told', {words: 'ได้ดำเนินการทางวินัยแล้ว'})
+    await isFinal()
+  },
+)
 
 test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', async (t) => {
   const {enter, take, takeOther, fileOf, isFinal} = await office(t)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -46,7 +46,9 @@ test.serial(
 
     const minutes = `${meeting}/minutes`
     await postAcceptedForm(t, secretary, `${minutes}/sending`)
-    await postAcceptedForm(t, members[0]?.client ?? secretary, `${minutes}/remarks`, {text: 'ขอให้บอกเหตุผลของเสียงข้างน้อย'})
+    await postAcceptedForm(t, members[0]?.client ?? secretary, `${minutes}/remarks`, {
+      text: 'ขอให้บอกเหตุผลของเสียงข้างน้อย',
+    })
     const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
     const next = await postAcceptedForm(t, secretary, '/meetings', plan)
     await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})

@@ -5,7 +5,7 @@ import {recordedOrderInput} from '../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
-import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
+import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
 let cookie = ''
 
@@ -17,25 +17,28 @@ const house = setUpBrowserApp({
   },
 })
 
-test.serial('HR records a transfer order from loosely typed input, and corrects the order after it has taken effect', async (t) => {
-  const page = await house().holding(cookie, {refusals: 'expected'})
-  await page.goto('/personnel/orders/recorded/new')
-  await fillAndSubmit(page, {...recordedOrderInput, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
-  await followLinkTo(page, '/lines/new')
-  await page.locator('#q').fill('ใจดี สมชาย')
-  await page.locator('select[name=officialId] option', {hasText: 'สมชาย'}).waitFor({state: 'attached'})
-  await page.getByRole('combobox', {name: /หน่วยงานใหม่/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
-  await page.getByRole('option', {name: 'สำนักงานแรงงานจังหวัดมุกดาหาร', exact: true}).click()
-  await page.fill('[name=toDepartment]', 'กรมการจัดหางาน')
-  await page.fill('[name=toSalary]', '62000')
-  await page.locator('main form.form button[type=submit]').first().click()
-  await page.getByRole('alert').getByText('สูงกว่าขั้นสูง').waitFor()
-  await fillAndSubmit(page, {unusualConfirmed: 'yes'})
-  await confirmAction(page, '/enforcement')
-  await runJobs(house().deps)
-  await followLinkTo(page, '/correction')
-  await fillAndSubmit(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
-  await followLinkTo(page, '/change')
-  await fillAndSubmit(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
-  t.regex((await page.locator('main').textContent()) ?? '', /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
-})
+test.serial(
+  'HR records a transfer order from loosely typed input, and corrects the order after it has taken effect',
+  async (t) => {
+    const page = await house().holding(cookie, {refusals: 'expected'})
+    await page.goto('/personnel/orders/recorded/new')
+    await fillAndSubmit(page, {...recordedOrderInput, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
+    await followLinkTo(page, '/lines/new')
+    await page.locator('#q').fill('ใจดี สมชาย')
+    await page.locator('select[name=officialId] option', {hasText: 'สมชาย'}).waitFor({state: 'attached'})
+    await page.getByRole('combobox', {name: /หน่วยงานใหม่/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
+    await page.getByRole('option', {name: 'สำนักงานแรงงานจังหวัดมุกดาหาร', exact: true}).click()
+    await page.fill('[name=toDepartment]', 'กรมการจัดหางาน')
+    await page.fill('[name=toSalary]', '62000')
+    await page.locator('main form.form button[type=submit]').first().click()
+    await page.getByRole('alert').getByText('สูงกว่าขั้นสูง').waitFor()
+    await fillAndSubmit(page, {unusualConfirmed: 'yes'})
+    await confirmAction(page, '/enforcement')
+    await runJobs(house().deps)
+    await followLinkTo(page, '/correction')
+    await fillAndSubmit(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
+    await followLinkTo(page, '/change')
+    await fillAndSubmit(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
+    t.regex((await page.locator('main').textContent()) ?? '', /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
+  },
+)

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Client} from '../support/app.ts'
 import {appraisedOffice, teamworkCompetency} from '../support/development/development.ts'
 import {setUpBrowserApp} from './support.ts'
-import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
+import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 

@@ -69,26 +69,29 @@ test.serial('a form draft is discarded when a different user signs in', async (t
   t.deepEqual([await proposal(page).inputValue(), await page.evaluate('sessionStorage.length')], ['', 0])
 })
 
-test.serial('the draft of an edit is restored, can be discarded, and does not silently overwrite another user’s change', async (t) => {
-  const {page, url, secretary, item} = await secretaryAt(t, ({item}) => `${item}/edit`)
-  const correct = async () => {
-    await proposal(page).fill('ข้อเสนอที่แก้ค้างไว้')
-    await page.goto(secretary.url + item)
-  }
-  await correct()
-  await page.goto(url)
-  t.is(await proposal(page).inputValue(), 'ข้อเสนอที่แก้ค้างไว้')
-  await page.getByRole('button', {name: 'ล้างข้อมูลที่กรอกค้างไว้'}).click()
-  await restored(page).waitFor({state: 'detached'})
-  t.is(await proposal(page).inputValue(), 'เห็นชอบตามที่เสนอ')
+test.serial(
+  'the draft of an edit is restored, can be discarded, and does not silently overwrite another user’s change',
+  async (t) => {
+    const {page, url, secretary, item} = await secretaryAt(t, ({item}) => `${item}/edit`)
+    const correct = async () => {
+      await proposal(page).fill('ข้อเสนอที่แก้ค้างไว้')
+      await page.goto(secretary.url + item)
+    }
+    await correct()
+    await page.goto(url)
+    t.is(await proposal(page).inputValue(), 'ข้อเสนอที่แก้ค้างไว้')
+    await page.getByRole('button', {name: 'ล้างข้อมูลที่กรอกค้างไว้'}).click()
+    await restored(page).waitFor({state: 'detached'})
+    t.is(await proposal(page).inputValue(), 'เห็นชอบตามที่เสนอ')
 
-  const stored = Object.fromEntries((await formOf(page)) as [string, string][])
-  await correct()
-  await postAcceptedForm(t, secretary, `${item}/edit`, {...stored, proposal: 'ข้อเสนอของอีกคน'})
-  await page.goto(url)
-  const [answer] = await Promise.all([page.waitForResponse(url), save(page)])
-  t.is(answer.status(), 409)
-})
+    const stored = Object.fromEntries((await formOf(page)) as [string, string][])
+    await correct()
+    await postAcceptedForm(t, secretary, `${item}/edit`, {...stored, proposal: 'ข้อเสนอของอีกคน'})
+    await page.goto(url)
+    const [answer] = await Promise.all([page.waitForResponse(url), save(page)])
+    t.is(answer.status(), 409)
+  },
+)
 
 test.serial('pasted text that is too long is not truncated, and shows an error immediately', async (t) => {
   const {page} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
@@ -111,7 +114,11 @@ const file = (name: string, bytes: Uint8Array) => ({
 
 test.serial('an upload error names every rejected file, and the valid files stay selected', async (t) => {
   const {page} = await secretaryAt(t, ({item}) => `${item}/papers`)
-  const files = [file('ก.pdf', sampleFileBytes.exe), file('ภาพ.jpg', sampleFileBytes.png), file('ข.doc', sampleFileBytes.oldOffice)]
+  const files = [
+    file('ก.pdf', sampleFileBytes.exe),
+    file('ภาพ.jpg', sampleFileBytes.png),
+    file('ข.doc', sampleFileBytes.oldOffice),
+  ]
   await page.setInputFiles('[type=file]', files)
   await save(page)
   t.regex(await page.locator('.form-errors').innerText(), /ก\.pdf[\s\S]*ข\.doc/)
@@ -132,17 +139,20 @@ test.serial('files uploaded after the session has expired are reported as not sa
   t.is(await page.getByRole('link', {name: 'ภาพ.png'}).count(), 0)
 })
 
-test.serial('the meeting room page recovers from a 502 response, and warns meanwhile that it may be out of date', async (t) => {
-  const {page, secretary, meeting} = await secretaryAt(t, ({meeting}) => meeting)
-  await postAcceptedForm(t, secretary, `${meeting}/opening`)
-  await page.clock.install()
-  await page.goto(`${secretary.url}${meeting}/room`)
-  await page.route('**/room', (route) => route.fulfill({status: 502, body: '<h1>502 Bad Gateway</h1>'}))
-  await page.clock.runFor(5000)
-  const stale = page.getByText('ข้อมูลในหน้านี้อาจไม่เป็นปัจจุบัน')
-  await stale.waitFor()
-  await page.unroute('**/room')
-  await page.clock.runFor(5000)
-  await stale.waitFor({state: 'detached'})
-  t.true(await page.locator('#room-people').isVisible())
-})
+test.serial(
+  'the meeting room page recovers from a 502 response, and warns meanwhile that it may be out of date',
+  async (t) => {
+    const {page, secretary, meeting} = await secretaryAt(t, ({meeting}) => meeting)
+    await postAcceptedForm(t, secretary, `${meeting}/opening`)
+    await page.clock.install()
+    await page.goto(`${secretary.url}${meeting}/room`)
+    await page.route('**/room', (route) => route.fulfill({status: 502, body: '<h1>502 Bad Gateway</h1>'}))
+    await page.clock.runFor(5000)
+    const stale = page.getByText('ข้อมูลในหน้านี้อาจไม่เป็นปัจจุบัน')
+    await stale.waitFor()
+    await page.unroute('**/room')
+    await page.clock.runFor(5000)
+    await stale.waitFor({state: 'detached'})
+    t.true(await page.locator('#room-people').isVisible())
+  },
+)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {htmlProblems, markUnseenElements} from '../support/html.ts'
 import {findAxeViolations} from './checks.ts'
-import {desktopScreen, renderAndFindOverflow, phoneScreen} from './soundness.ts'
+import {desktopScreen, phoneScreen, renderAndFindOverflow} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {crawlPages} from './walk.ts'
 
@@ -60,7 +60,11 @@ export function defineEveryPageTests(lang: 'th' | 'en'): void {
         const found = status === 200 ? [] : [`answers ${status}`]
         if (isWhole) await narrow.goto(path)
         found.push(
-          ...(await renderAndFindOverflow(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
+          ...(await renderAndFindOverflow(narrow, {
+            html: brought,
+            on: 'phone',
+            leave: looked === narrow ? forAxe : 'nothing',
+          })),
         )
         // The markup is the same in both languages, so it is validated only in Thai.
         if (lang === 'th') found.push(...(await htmlProblems(html)))

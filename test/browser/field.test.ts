@@ -4,7 +4,7 @@ import {centreOffice} from '../support/damrongtham/centre.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findHorizontalOverflow} from './checks.ts'
-import {openActionsMenu, openTab, pictureSize} from './deeds.ts'
+import {openActionsMenu, openTab, pictureSize} from './user-actions.ts'
 
 test('on a phone an officer records a site visit with its GPS position, and the result of a mobile service day', async (t) => {
   const {officer, matter} = await centreOffice(t)

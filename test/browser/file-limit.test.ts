@@ -20,25 +20,28 @@ const choose = (page: Page, name: string, sizes: number[]) =>
     input.dispatchEvent(new Event('change', {bubbles: true}))
   }`)
 
-test.serial('attachments over the office’s limits are rejected before upload, and the typed text is preserved', async (t) => {
-  const page = await house().as('chief-auditor')
-  const sent: string[] = []
-  page.on('request', (request) => request.method() === 'POST' && sent.push(request.url()))
-  await page.goto('/audit/quality/standards/7.2/evidence/new')
-  await page.locator('[name=words]').fill('กฎบัตรที่ลงนามแล้ว')
-  await choose(page, 'สแกน.pdf', [10, 25 * megabyte + 1])
-  t.regex(await page.locator('.field-error').innerText(), /“สแกน\.pdf” มีขนาด 25\.1 MB .*\(25 MB\)/)
-  await page.locator('main button[type=submit]').click()
-  t.deepEqual(await findAxeViolations(page), [])
-  await choose(page, 'ภาพ.jpg', Array(21).fill(10))
-  t.regex(await page.locator('.field-error').innerText(), /20 ไฟล์/)
-  await page.getByRole('button', {name: 'นำไฟล์ที่เลือกออก'}).click()
-  t.is(await page.locator('.field-error, input:invalid').count(), 0)
-  await choose(page, 'สแกน.pdf', [25 * megabyte])
-  t.is(await page.locator('.field-error, input:invalid').count(), 0)
-  t.is(await page.locator('[name=words]').inputValue(), 'กฎบัตรที่ลงนามแล้ว')
-  t.deepEqual(sent, [])
-})
+test.serial(
+  'attachments over the office’s limits are rejected before upload, and the typed text is preserved',
+  async (t) => {
+    const page = await house().as('chief-auditor')
+    const sent: string[] = []
+    page.on('request', (request) => request.method() === 'POST' && sent.push(request.url()))
+    await page.goto('/audit/quality/standards/7.2/evidence/new')
+    await page.locator('[name=words]').fill('กฎบัตรที่ลงนามแล้ว')
+    await choose(page, 'สแกน.pdf', [10, 25 * megabyte + 1])
+    t.regex(await page.locator('.field-error').innerText(), /“สแกน\.pdf” มีขนาด 25\.1 MB .*\(25 MB\)/)
+    await page.locator('main button[type=submit]').click()
+    t.deepEqual(await findAxeViolations(page), [])
+    await choose(page, 'ภาพ.jpg', Array(21).fill(10))
+    t.regex(await page.locator('.field-error').innerText(), /20 ไฟล์/)
+    await page.getByRole('button', {name: 'นำไฟล์ที่เลือกออก'}).click()
+    t.is(await page.locator('.field-error, input:invalid').count(), 0)
+    await choose(page, 'สแกน.pdf', [25 * megabyte])
+    t.is(await page.locator('.field-error, input:invalid').count(), 0)
+    t.is(await page.locator('[name=words]').inputValue(), 'กฎบัตรที่ลงนามแล้ว')
+    t.deepEqual(sent, [])
+  },
+)
 
 test.serial('spreadsheet imports have their own size limit, which is lower for .xls files', async (t) => {
   const page = await house().as('hr-officer')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {firstRunCode} from '#services/accounts'
-import {signIn, signOut} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {signIn, signOut} from './user-actions.ts'
 
 const house = setUpBrowserApp({demo: false, seed: async () => {}})
 

@@ -4,7 +4,7 @@ import {ledgerInFieldwork} from '../support/audit/analysis.ts'
 import {htmlProblems} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {textboxByLabel, mainHeading} from './deeds.ts'
+import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 const ordinary = Array.from({length: 1500}, (_, at) => ({
   day: '2026-03-05',
@@ -39,7 +39,10 @@ test('an auditor drafts a finding from the priority rows, explains two flagged i
       await page.setViewportSize({width, height: 800})
       problems.push(...(await findHorizontalOverflow(page)))
     }
-    problems.push(...(await findAxeViolations(page)), ...(await htmlProblems(await (await page.request.get(page.url())).text())))
+    problems.push(
+      ...(await findAxeViolations(page)),
+      ...(await htmlProblems(await (await page.request.get(page.url())).text())),
+    )
   }
 
   await page.goto(`${address}/tests`)

@@ -1,16 +1,16 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {writeWorkbook} from '#lib/sheets'
-import {positionImportHeadings, positionImportFields} from '#modules/personnel/position/position-import.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {positionImportFields, positionImportHeadings} from '#modules/personnel/position/position-import.ts'
+import {runJobs, scheduleJob} from '#services/jobs'
 import type {Day} from '#thai'
 import {readWordXml} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {mainHeading, openTab, xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
-import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
+import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
+import {mainHeading, openTab, xlsxMimeType} from './user-actions.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
@@ -184,33 +184,41 @@ test.serial('an official requests a correction with evidence, and HR corrects th
   t.regex(await official.locator('main').innerText(), /042-111-222/)
 })
 
-test.serial('a deputy governor signs an acting order on delegated authority, and the unit’s page shows its acting head', async (t) => {
-  const hr = await as('hr')
-  const delegation = await drafted(hr, 'มอบอำนาจให้ปฏิบัติราชการแทน', 'มอบอำนาจให้รองผู้ว่า', '18/1/2570')
-  const position = 'รองผู้ว่าราชการจังหวัดมุกดาหาร'
-  await name(hr, delegation, 'วีระ', {office: 'governor', toUnitId: 'จังหวัดมุกดาหาร', position})
-  await decided(hr, delegation, 'มอบอำนาจให้รองผู้ว่า')
+test.serial(
+  'a deputy governor signs an acting order on delegated authority, and the unit’s page shows its acting head',
+  async (t) => {
+    const hr = await as('hr')
+    const delegation = await drafted(hr, 'มอบอำนาจให้ปฏิบัติราชการแทน', 'มอบอำนาจให้รองผู้ว่า', '18/1/2570')
+    const position = 'รองผู้ว่าราชการจังหวัดมุกดาหาร'
+    await name(hr, delegation, 'วีระ', {office: 'governor', toUnitId: 'จังหวัดมุกดาหาร', position})
+    await decided(hr, delegation, 'มอบอำนาจให้รองผู้ว่า')
 
-  const subject = 'แต่งตั้งผู้รักษาราชการแทนคลังจังหวัด'
-  const acting = await drafted(hr, 'รักษาราชการแทน', subject, '18/1/2570')
-  const power = {office: 'unit-head', toUnitId: treasury, position: 'นักวิชาการคลัง', untilOn: '31/1/2570'}
-  await name(hr, acting, 'ชูใจ', power)
-  await followLinkTo(hr, '/proposal')
-  await fillAndSubmit(hr, {route: 'governor'})
-  const deputy = await as('deputy')
-  await deputy.goto('/decisions')
-  await deputy.locator('tbody tr', {hasText: subject}).getByRole('link').first().click()
-  await deputy.getByText('ปฏิบัติราชการแทน').first().waitFor()
-  await deputy.getByRole('radio', {name: /^อนุมัติ/}).check()
-  await deputy.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
-  await deputy.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
-  await hr.goto(acting)
-  await followLinkTo(hr, '/issue')
-  await fillAndSubmit(hr, {manner: 'next', orderedOn: '18/1/2570', signedByName: 'นายวีระ ใจดี', signedByPost: position})
-  await hr.goto(`/personnel/units/${ids.treasury}`)
-  const text = await hr.locator('#acting').innerText()
-  t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
-})
+    const subject = 'แต่งตั้งผู้รักษาราชการแทนคลังจังหวัด'
+    const acting = await drafted(hr, 'รักษาราชการแทน', subject, '18/1/2570')
+    const power = {office: 'unit-head', toUnitId: treasury, position: 'นักวิชาการคลัง', untilOn: '31/1/2570'}
+    await name(hr, acting, 'ชูใจ', power)
+    await followLinkTo(hr, '/proposal')
+    await fillAndSubmit(hr, {route: 'governor'})
+    const deputy = await as('deputy')
+    await deputy.goto('/decisions')
+    await deputy.locator('tbody tr', {hasText: subject}).getByRole('link').first().click()
+    await deputy.getByText('ปฏิบัติราชการแทน').first().waitFor()
+    await deputy.getByRole('radio', {name: /^อนุมัติ/}).check()
+    await deputy.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
+    await deputy.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+    await hr.goto(acting)
+    await followLinkTo(hr, '/issue')
+    await fillAndSubmit(hr, {
+      manner: 'next',
+      orderedOn: '18/1/2570',
+      signedByName: 'นายวีระ ใจดี',
+      signedByPost: position,
+    })
+    await hr.goto(`/personnel/units/${ids.treasury}`)
+    const text = await hr.locator('#acting').innerText()
+    t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
+  },
+)
 
 test.serial('retirements in the fiscal years 2570 to 2574 are listed and can be exported to Excel', async (t) => {
   const hr = await as('hr')

@@ -2,14 +2,14 @@ import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {startJobs} from '#services/jobs'
-import {readCleanTable, formFile, applyTableLayouts, writeThirdPartyWorkbook} from '../support/formats/table-forms.ts'
+import {applyTableLayouts, formFile, readCleanTable, writeThirdPartyWorkbook} from '../support/formats/table-forms.ts'
 import {htmlProblems} from '../support/html.ts'
 import {person as account} from '../support/people.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {xlsxMimeType} from './user-actions.ts'
 
 const workbook = fileURLToPath(new URL('../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
 
@@ -106,7 +106,9 @@ test.serial(
       headings: headings.map((each) => ({หน่วยงาน: 'สังกัด', เงินเดือน: 'รับจริง'})[each] ?? each),
       rows: rows.map((cells) => cells.map((cell) => (cell === 'สำนักงานคลังจังหวัดมุกดาหาร' ? 'คลังฯ มห.' : cell))),
     }
-    const buffer = writeThirdPartyWorkbook(applyTableLayouts(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']))
+    const buffer = writeThirdPartyWorkbook(
+      applyTableLayouts(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']),
+    )
     const send = async (page: Page) => {
       await page.goto('/personnel/imports')
       await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: xlsxMimeType, buffer})

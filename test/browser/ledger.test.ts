@@ -5,8 +5,8 @@ import {formatBaht} from '#thai'
 import {plantedLedger, unreadableAmountText} from '../support/audit/planted-ledger.ts'
 import {htmlProblems} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {textboxByLabel, mainHeading, xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading, textboxByLabel, xlsxMimeType} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 

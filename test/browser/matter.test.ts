@@ -4,10 +4,10 @@ import {runComplianceCheck} from '#modules/compliance'
 import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
 import {linkOffice} from '../support/damrongtham/links.ts'
-import {snapshotAllPages, findSecretsInPages} from '../support/traces.ts'
+import {findSecretsInPages, snapshotAllPages} from '../support/traces.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findHorizontalOverflow} from './checks.ts'
-import {openActionsMenu} from './deeds.ts'
+import {openActionsMenu} from './user-actions.ts'
 
 async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
   const viewport = {width: 375, height: 800}
@@ -69,44 +69,47 @@ async function sentOn(t: ExecutionContext, what: string) {
   return {...office, centre, address, propose, link: await propose()}
 }
 
-test.serial('a villager’s matter is closed as solved after one reminder and one referral to the wrong agency', async (t) => {
-  const {centre, address: path, propose, night, contact, head, as, land} = await sentOn(t, 'ทางเข้านาถูกกั้นรั้ว')
-  await centre.page.goto(path)
-  await centre.follow('แจ้งผู้ร้อง')
-  await centre.send()
-  await night('2027-02-22')
+test.serial(
+  'a villager’s matter is closed as solved after one reminder and one referral to the wrong agency',
+  async (t) => {
+    const {centre, address: path, propose, night, contact, head, as, land} = await sentOn(t, 'ทางเข้านาถูกกั้นรั้ว')
+    await centre.page.goto(path)
+    await centre.follow('แจ้งผู้ร้อง')
+    await centre.send()
+    await night('2027-02-22')
 
-  const district = await phoneOf(t, contact)
-  await district.page.goto('/')
-  await district.follow('รายงานผลตามที่ศูนย์ดำรงธรรมเตือน')
-  await district.follow('ส่งคืนเนื่องจากไม่อยู่ในอำนาจหน้าที่')
-  await district.page.selectOption('select[name=agencyId]', land, {force: true})
-  await district.send({words: 'ต้องรังวัดสอบเขต'})
-  await centre.page.goto(path)
-  await centre.follow('ส่งต่อให้หน่วยงานที่ถูกต้อง')
-  await propose()
+    const district = await phoneOf(t, contact)
+    await district.page.goto('/')
+    await district.follow('รายงานผลตามที่ศูนย์ดำรงธรรมเตือน')
+    await district.follow('ส่งคืนเนื่องจากไม่อยู่ในอำนาจหน้าที่')
+    await district.page.selectOption('select[name=agencyId]', land, {force: true})
+    await district.send({words: 'ต้องรังวัดสอบเขต'})
+    await centre.page.goto(path)
+    await centre.follow('ส่งต่อให้หน่วยงานที่ถูกต้อง')
+    await propose()
 
-  const agency = await phoneOf(t, await as('centre-contact', land))
-  await agency.page.goto('/')
-  await agency.follow('ลงรับเรื่องจากศูนย์ดำรงธรรม')
-  await agency.follow('รายงานผล')
-  await agency.send({words: 'รังวัดและรื้อรั้วแล้ว'})
-  await centre.page.goto(path)
-  await centre.follow('รับคำตอบ')
-  t.regex(await centre.page.locator('main').innerText(), /รื้อรั้วแล้ว/)
-  await centre.send()
-  await centre.follow('แจ้งผู้ร้อง')
-  t.regex(await centre.page.locator('[name=words]').inputValue(), /^รังวัดและรื้อรั้วแล้ว$/)
-  await centre.send()
-  await centre.follow('ถาม')
-  await centre.send({}, 'ช่วยได้')
+    const agency = await phoneOf(t, await as('centre-contact', land))
+    await agency.page.goto('/')
+    await agency.follow('ลงรับเรื่องจากศูนย์ดำรงธรรม')
+    await agency.follow('รายงานผล')
+    await agency.send({words: 'รังวัดและรื้อรั้วแล้ว'})
+    await centre.page.goto(path)
+    await centre.follow('รับคำตอบ')
+    t.regex(await centre.page.locator('main').innerText(), /รื้อรั้วแล้ว/)
+    await centre.send()
+    await centre.follow('แจ้งผู้ร้อง')
+    t.regex(await centre.page.locator('[name=words]').inputValue(), /^รังวัดและรื้อรั้วแล้ว$/)
+    await centre.send()
+    await centre.follow('ถาม')
+    await centre.send({}, 'ช่วยได้')
 
-  const closer = await phoneOf(t, head)
-  await closer.page.goto('/')
-  await closer.follow('พิจารณายุติเรื่อง')
-  await closer.send({}, 'แก้ไขแล้ว')
-  t.like((await head.getJson(path)).json(), {state: 'closed', outcome: 'solved', next: []})
-})
+    const closer = await phoneOf(t, head)
+    await closer.page.goto('/')
+    await closer.follow('พิจารณายุติเรื่อง')
+    await closer.send({}, 'แก้ไขแล้ว')
+    t.like((await head.getJson(path)).json(), {state: 'closed', outcome: 'solved', next: []})
+  },
+)
 
 test.serial(
   'when a district’s answer reveals misconduct, the whole matter is handed over to HR and hidden from the centre',

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../support/committee/meetings.ts'
 import {comingMeeting} from '../support/committee/member-acts.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -30,55 +30,58 @@ async function see(page: Page, text: string): Promise<void> {
   if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) throw new Error(`too wide: ${text}`)
 }
 
-test.serial('on a phone a committee member submits a question, declares an interest and proposes an agenda item', async (t) => {
-  const {secretary, mali, meeting, item} = await comingMeeting(t)
-  const member = await pageOf(mali.client, item, phone)
-  await follow(member, 'ซักถามล่วงหน้า')
-  await member.getByLabel('ข้อซักถาม').fill('ใช้งบประมาณจากที่ใด')
-  await press(member, 'ส่งข้อซักถาม')
-  await see(member, 'ยังไม่ได้บันทึกคำตอบ')
+test.serial(
+  'on a phone a committee member submits a question, declares an interest and proposes an agenda item',
+  async (t) => {
+    const {secretary, mali, meeting, item} = await comingMeeting(t)
+    const member = await pageOf(mali.client, item, phone)
+    await follow(member, 'ซักถามล่วงหน้า')
+    await member.getByLabel('ข้อซักถาม').fill('ใช้งบประมาณจากที่ใด')
+    await press(member, 'ส่งข้อซักถาม')
+    await see(member, 'ยังไม่ได้บันทึกคำตอบ')
 
-  const desk = await pageOf(secretary, '/')
-  await follow(desk, 'ตอบข้อซักถามของกรรมการ')
-  await follow(desk, 'ตอบข้อซักถาม')
-  await desk.getByRole('textbox', {name: 'คำตอบ'}).fill('งบดำเนินงานของสำนักงานจังหวัด')
-  await press(desk, 'บันทึกคำตอบ')
-  await follow(desk, 'บันทึกข้อซักถามแทนกรรมการ')
-  await desk.getByLabel('กรรมการ', {exact: true}).selectOption({label: 'นายปิติ ยินดี'})
-  await desk.getByRole('textbox', {name: 'ข้อซักถาม'}).fill('เริ่มใช้เมื่อใด')
-  await press(desk, 'ส่งข้อซักถาม')
-  await see(desk, 'เริ่มใช้เมื่อใด')
+    const desk = await pageOf(secretary, '/')
+    await follow(desk, 'ตอบข้อซักถามของกรรมการ')
+    await follow(desk, 'ตอบข้อซักถาม')
+    await desk.getByRole('textbox', {name: 'คำตอบ'}).fill('งบดำเนินงานของสำนักงานจังหวัด')
+    await press(desk, 'บันทึกคำตอบ')
+    await follow(desk, 'บันทึกข้อซักถามแทนกรรมการ')
+    await desk.getByLabel('กรรมการ', {exact: true}).selectOption({label: 'นายปิติ ยินดี'})
+    await desk.getByRole('textbox', {name: 'ข้อซักถาม'}).fill('เริ่มใช้เมื่อใด')
+    await press(desk, 'ส่งข้อซักถาม')
+    await see(desk, 'เริ่มใช้เมื่อใด')
 
-  await member.goto(mali.client.url)
-  await follow(member, 'อ่านคำตอบข้อซักถามของท่าน')
-  await see(member, 'งบดำเนินงานของสำนักงานจังหวัด')
-  await press(member, 'รับทราบ')
+    await member.goto(mali.client.url)
+    await follow(member, 'อ่านคำตอบข้อซักถามของท่าน')
+    await see(member, 'งบดำเนินงานของสำนักงานจังหวัด')
+    await press(member, 'รับทราบ')
 
-  await follow(member, 'แจ้งส่วนได้เสีย')
-  await member.getByLabel('เป็นญาติของคู่กรณี').check()
-  await see(member, 'เฉพาะผู้ดูแลเรื่องนี้เท่านั้นที่เห็นข้อความนี้')
-  await press(member, 'แจ้งและไม่ร่วมพิจารณา')
-  await see(member, 'ส่วนได้เสียที่ท่านแจ้งไว้')
-  await desk.goto(`${secretary.url}${meeting}`)
-  await see(desk, 'ไม่นับ นางสาวมาลี รักไทย')
-  await confirm(member, 'ถอนการแจ้ง')
+    await follow(member, 'แจ้งส่วนได้เสีย')
+    await member.getByLabel('เป็นญาติของคู่กรณี').check()
+    await see(member, 'เฉพาะผู้ดูแลเรื่องนี้เท่านั้นที่เห็นข้อความนี้')
+    await press(member, 'แจ้งและไม่ร่วมพิจารณา')
+    await see(member, 'ส่วนได้เสียที่ท่านแจ้งไว้')
+    await desk.goto(`${secretary.url}${meeting}`)
+    await see(desk, 'ไม่นับ นางสาวมาลี รักไทย')
+    await confirm(member, 'ถอนการแจ้ง')
 
-  await follow(member, 'เสนอเรื่องเข้าวาระ')
-  await member.getByLabel('ชื่อเรื่อง').fill('แผนสืบทอดตำแหน่ง')
-  await see(member, 'เป็นเรื่องลับ')
-  await press(member, 'เสนอเรื่อง')
-  await member.getByText('บันทึกเรื่องที่เสนอแล้ว').waitFor()
-  await follow(desk, 'ดูเรื่องที่เสนอไว้')
-  await see(desk, 'แผนสืบทอดตำแหน่ง')
-  await desk.locator('a[href$="/placing"]').click()
-  await desk.locator('main form button[type=submit]').click()
-  await desk.waitForURL(/items/)
-  await member.goto(mali.client.url)
-  await follow(member, 'ดูผลของเรื่องที่ท่านเสนอ')
-  await see(member, 'รับทราบ')
-  await member.locator('main a[href*="/items/"]').click()
-  t.is(await member.locator('h1').innerText(), 'แผนสืบทอดตำแหน่ง')
-})
+    await follow(member, 'เสนอเรื่องเข้าวาระ')
+    await member.getByLabel('ชื่อเรื่อง').fill('แผนสืบทอดตำแหน่ง')
+    await see(member, 'เป็นเรื่องลับ')
+    await press(member, 'เสนอเรื่อง')
+    await member.getByText('บันทึกเรื่องที่เสนอแล้ว').waitFor()
+    await follow(desk, 'ดูเรื่องที่เสนอไว้')
+    await see(desk, 'แผนสืบทอดตำแหน่ง')
+    await desk.locator('a[href$="/placing"]').click()
+    await desk.locator('main form button[type=submit]').click()
+    await desk.waitForURL(/items/)
+    await member.goto(mali.client.url)
+    await follow(member, 'ดูผลของเรื่องที่ท่านเสนอ')
+    await see(member, 'รับทราบ')
+    await member.locator('main a[href*="/items/"]').click()
+    t.is(await member.locator('h1').innerText(), 'แผนสืบทอดตำแหน่ง')
+  },
+)
 
 test.serial(
   'on a small phone the proposal of an item is on the first screen, below a top bar of one row',

@@ -3,8 +3,8 @@ import type {Page} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
 import {generateTotpCode, password, personWithPassword} from '../support/services/mfa.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {mainHeading, signIn, signOut} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading, signIn, signOut} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: async () => {}, demo: false})
 
@@ -68,42 +68,45 @@ test.serial(
   },
 )
 
-test.serial('a user adds a passkey and signs in with it, and the passkey’s response is valid for one session only', async (t) => {
-  const {accountName} = await personWithPassword(house().deps)
-  const page = await house().visitor({baseURL: named(), refusals: 'expected'})
-  const browser = await page.context().newCDPSession(page)
-  await browser.send('WebAuthn.enable')
-  const options = {protocol: 'ctap2', transport: 'internal', hasUserVerification: true, isUserVerified: true} as const
-  const device = await browser.send('WebAuthn.addVirtualAuthenticator', {options})
-  await page.goto('/account')
-  await signIn(page, accountName, password)
-  await follow(page, 'การยืนยันขั้นที่สอง')
-  await follow(page, 'เพิ่มพาสคีย์')
-  t.deepEqual(await problemsOf(page, 'เพิ่มพาสคีย์'), [])
-  await page.getByLabel('ชื่ออุปกรณ์').fill('เครื่องที่ห้องทำงาน')
-  await press(page, 'สร้างพาสคีย์')
-  await follow(page, 'ฉันเก็บรหัสสำรองไว้แล้ว')
-  await page.getByText('พาสคีย์ · เครื่องที่ห้องทำงาน').first().waitFor()
-  t.deepEqual(await problemsOf(page, 'การยืนยันขั้นที่สอง'), [])
+test.serial(
+  'a user adds a passkey and signs in with it, and the passkey’s response is valid for one session only',
+  async (t) => {
+    const {accountName} = await personWithPassword(house().deps)
+    const page = await house().visitor({baseURL: named(), refusals: 'expected'})
+    const browser = await page.context().newCDPSession(page)
+    await browser.send('WebAuthn.enable')
+    const options = {protocol: 'ctap2', transport: 'internal', hasUserVerification: true, isUserVerified: true} as const
+    const device = await browser.send('WebAuthn.addVirtualAuthenticator', {options})
+    await page.goto('/account')
+    await signIn(page, accountName, password)
+    await follow(page, 'การยืนยันขั้นที่สอง')
+    await follow(page, 'เพิ่มพาสคีย์')
+    t.deepEqual(await problemsOf(page, 'เพิ่มพาสคีย์'), [])
+    await page.getByLabel('ชื่ออุปกรณ์').fill('เครื่องที่ห้องทำงาน')
+    await press(page, 'สร้างพาสคีย์')
+    await follow(page, 'ฉันเก็บรหัสสำรองไว้แล้ว')
+    await page.getByText('พาสคีย์ · เครื่องที่ห้องทำงาน').first().waitFor()
+    t.deepEqual(await problemsOf(page, 'การยืนยันขั้นที่สอง'), [])
 
-  await signOut(page)
-  await signIn(page, accountName, password)
-  t.deepEqual(await problemsOf(page, 'ยืนยันตัวตน'), [])
-  const sent = page.waitForRequest((request) => request.method() === 'POST')
-  await press(page, 'ใช้พาสคีย์')
-  const body = (await sent).postData()
-  await signOut(page)
+    await signOut(page)
+    await signIn(page, accountName, password)
+    t.deepEqual(await problemsOf(page, 'ยืนยันตัวตน'), [])
+    const sent = page.waitForRequest((request) => request.method() === 'POST')
+    await press(page, 'ใช้พาสคีย์')
+    const body = (await sent).postData()
+    await signOut(page)
 
-  await signIn(page, accountName, password)
-  await mainHeading(page, 'ยืนยันตัวตน').waitFor()
-  const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
-  t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
-  await browser.send('WebAuthn.clearCredentials', device)
-  await press(page, 'ใช้พาสคีย์')
-  await page.getByText('ยืนยันตัวตนไม่สำเร็จ ซึ่งอาจเกิดจากการยกเลิก').waitFor()
+    await signIn(page, accountName, password)
+    await mainHeading(page, 'ยืนยันตัวตน').waitFor()
+    const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
+    t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
+    await browser.send('WebAuthn.clearCredentials', device)
+    await press(page, 'ใช้พาสคีย์')
+    await page.getByText('ยืนยันตัวตนไม่สำเร็จ ซึ่งอาจเกิดจากการยกเลิก').waitFor()
 
-  await page.addInitScript('delete window.PublicKeyCredential')
-  await page.reload()
-  t.false(await page.getByRole('button', {name: 'ใช้พาสคีย์'}).isVisible())
-  t.true(await page.getByLabel('รหัสสำรอง').isVisible())
-})
+    await page.addInitScript('delete window.PublicKeyCredential')
+    await page.reload()
+    t.false(await page.getByRole('button', {name: 'ใช้พาสคีย์'}).isVisible())
+    t.true(await page.getByLabel('รหัสสำรอง').isVisible())
+  },
+)

@@ -9,15 +9,24 @@ import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {optionalModules} from '#services/settings'
 import {approvedOnPaper} from '../support/audit/audit-paper.ts'
-import {fieldworkFromPaperInput, findingHeadings, earlierFindingCsvLines, planItemCsvLines} from '../support/moving-in/audit.ts'
+import {
+  earlierFindingCsvLines,
+  fieldworkFromPaperInput,
+  findingHeadings,
+  planItemCsvLines,
+} from '../support/moving-in/audit.ts'
 import {membersTable} from '../support/moving-in/committee.ts'
 import {indicatorsCsv} from '../support/moving-in/yearly.ts'
 import {yasothonSetupInput} from '../support/new-office.ts'
-import {buildPersonnelWorkbook, type PersonnelWorkbookRow, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {
+  buildPersonnelWorkbook,
+  type PersonnelWorkbookRow,
+  personnelWorkbookRow,
+} from '../support/personnel/personnel-file.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
-import {xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
-import {followLinkTo, confirmAction, setFieldValue} from './typing.ts'
+import {confirmAction, followLinkTo, setFieldValue} from './typing.ts'
+import {xlsxMimeType} from './user-actions.ts'
 
 const house = setUpBrowserApp({demo: false, seed: async () => {}, today: '2027-01-25'})
 
@@ -144,7 +153,9 @@ const named: PersonnelWorkbookRow[] = [
 ]
 
 async function importOfficials(hr: Page): Promise<void> {
-  const people = Array.from({length: 400}, (_, at) => personnelWorkbookRow(at + 1, {unit: agency, email: null, ...named[at]}))
+  const people = Array.from({length: 400}, (_, at) =>
+    personnelWorkbookRow(at + 1, {unit: agency, email: null, ...named[at]}),
+  )
   const file = {name: 'บุคลากร.xlsx', mimeType: xlsxMimeType, buffer: Buffer.from(await buildPersonnelWorkbook(people))}
   await send(await open(hr, '/', '/personnel/imports'), {}, file)
   await hr.locator('summary', {hasText: 'นำข้อมูลเข้าทะเบียนบุคลากร'}).click()
@@ -161,8 +172,16 @@ async function enterAudits(auditor: Page) {
   await auditor.goto('/audit/engagements')
   await confirmAction(auditor, '/engagements/planned/')
   await followLinkTo(auditor, '/from-paper')
-  const engagement = await send(auditor, {...fieldworkFromPaperInput, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'}, scan)
-  await send(await open(auditor, '/audit/findings', '/import'), {}, table(findingHeadings, ...earlierFindingCsvLines(agency)))
+  const engagement = await send(
+    auditor,
+    {...fieldworkFromPaperInput, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'},
+    scan,
+  )
+  await send(
+    await open(auditor, '/audit/findings', '/import'),
+    {},
+    table(findingHeadings, ...earlierFindingCsvLines(agency)),
+  )
   return engagement
 }
 
@@ -385,47 +404,50 @@ async function breaches() {
   return rows.map(({ruleId}) => ruleId)
 }
 
-test.serial('a new office enters its existing records with their actual dates in at most 52 forms, and corrects a typing mistake in each module', async (t) => {
-  const {deps} = house()
-  const rowsOf = (table: TableName) =>
-    anyTable(deps.db)
-      .selectFrom(table as 'any')
-      .selectAll()
-      .orderBy('id')
-      .execute()
-  const jobs = startJobs(deps, {pollMs: 50})
-  t.teardown(() => jobs.stop())
-  const office = await moveIn()
+test.serial(
+  'a new office enters its existing records with their actual dates in at most 52 forms, and corrects a typing mistake in each module',
+  async (t) => {
+    const {deps} = house()
+    const rowsOf = (table: TableName) =>
+      anyTable(deps.db)
+        .selectFrom(table as 'any')
+        .selectAll()
+        .orderBy('id')
+        .execute()
+    const jobs = startJobs(deps, {pollMs: 50})
+    t.teardown(() => jobs.stop())
+    const office = await moveIn()
 
-  t.log(`${sent.length} forms`)
-  t.true(sent.length <= 52)
-  t.is((await rowsOf('account')).length, 4)
-  t.is((await rowsOf('official')).length, 400)
-  t.like(await rowsOf('annualAuditPlan'), [{approvedOn: '2026-09-25'}])
-  t.like(await rowsOf('engagement'), [{state: 'fieldwork', startedOn: '2026-11-09'}])
-  t.like(await rowsOf('finding'), {length: 20, 0: {issuedOn: '2026-06-15'}})
-  t.like(await rowsOf('meeting'), [{state: 'ended', heldOn: '2026-11-18'}, {state: 'called'}])
-  t.like(await rowsOf('agreement'), [{signedOn: '2026-10-15', makerName: 'นายมั่งมี ทรัพย์ดี', receiverName: governor}])
-  t.like((await rowsOf('docketStep')).at(-1), {state: 'done', onDay: '2026-09-21', letter: '2101/2569'})
-  const signers = (await rowsOf('paperRecord')).filter(({signer}) => signer === governor)
-  t.deepEqual(
-    signers.map(({unverified}) => unverified),
-    [0, 0, 0, 0, 0, 0],
-  )
-  t.deepEqual(await breaches(), [])
+    t.log(`${sent.length} forms`)
+    t.true(sent.length <= 52)
+    t.is((await rowsOf('account')).length, 4)
+    t.is((await rowsOf('official')).length, 400)
+    t.like(await rowsOf('annualAuditPlan'), [{approvedOn: '2026-09-25'}])
+    t.like(await rowsOf('engagement'), [{state: 'fieldwork', startedOn: '2026-11-09'}])
+    t.like(await rowsOf('finding'), {length: 20, 0: {issuedOn: '2026-06-15'}})
+    t.like(await rowsOf('meeting'), [{state: 'ended', heldOn: '2026-11-18'}, {state: 'called'}])
+    t.like(await rowsOf('agreement'), [{signedOn: '2026-10-15', makerName: 'นายมั่งมี ทรัพย์ดี', receiverName: governor}])
+    t.like((await rowsOf('docketStep')).at(-1), {state: 'done', onDay: '2026-09-21', letter: '2101/2569'})
+    const signers = (await rowsOf('paperRecord')).filter(({signer}) => signer === governor)
+    t.deepEqual(
+      signers.map(({unverified}) => unverified),
+      [0, 0, 0, 0, 0, 0],
+    )
+    t.deepEqual(await breaches(), [])
 
-  await office.auditor.goto('/recorded-later?over=30&from=40')
-  t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
+    await office.auditor.goto('/recorded-later?over=30&from=40')
+    t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
 
-  const slips = slipsIn(office)
-  t.deepEqual(Object.keys(slips).sort(), ['personnel', ...optionalModules].sort())
-  for (const [module, {by: page, enter, link, typed, stored}] of Object.entries(slips)) {
-    const [table, column, value] = stored
-    const isRight = async () => (await rowsOf(table)).some((row) => row[column] === value)
-    await enter(page)
-    t.false(await isRight(), module)
-    await correct(page, link, typed)
-    t.true(await isRight(), module)
-  }
-  t.like(await rowsOf('matter'), {length: 1, 0: {fiscalYear: 2570}})
-})
+    const slips = slipsIn(office)
+    t.deepEqual(Object.keys(slips).sort(), ['personnel', ...optionalModules].sort())
+    for (const [module, {by: page, enter, link, typed, stored}] of Object.entries(slips)) {
+      const [table, column, value] = stored
+      const isRight = async () => (await rowsOf(table)).some((row) => row[column] === value)
+      await enter(page)
+      t.false(await isRight(), module)
+      await correct(page, link, typed)
+      t.true(await isRight(), module)
+    }
+    t.like(await rowsOf('matter'), {length: 1, 0: {fiscalYear: 2570}})
+  },
+)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -29,35 +29,38 @@ async function roomOfTwo(t: ExecutionContext) {
 const notes = (page: Page) => page.getByLabel(/ข้ออภิปราย/)
 const said = (page: Page, words: string | RegExp) => page.locator('[data-said]').getByText(words).waitFor()
 
-test.serial('discussion notes typed during a slow autosave are also saved, and to the correct agenda item', async (t) => {
-  const {first, second, windowOf, savedOf} = await roomOfTwo(t)
-  const page = await windowOf()
-  let line = Promise.withResolvers<void>()
-  await page.route('**/discussion', async (route) => {
-    await line.promise
-    await route.continue()
-  })
-  const sent = page.waitForRequest(/discussion/)
-  await notes(page).pressSequentially('ประธานแจ้ง')
-  await sent
-  await notes(page).pressSequentially(' ที่ประชุมซักถาม')
-  line.resolve()
-  await said(page, 'บันทึกแล้ว')
-  t.is(await notes(page).inputValue(), 'ประธานแจ้ง ที่ประชุมซักถาม')
-  t.is(await savedOf(first), 'ประธานแจ้ง ที่ประชุมซักถาม')
+test.serial(
+  'discussion notes typed during a slow autosave are also saved, and to the correct agenda item',
+  async (t) => {
+    const {first, second, windowOf, savedOf} = await roomOfTwo(t)
+    const page = await windowOf()
+    let line = Promise.withResolvers<void>()
+    await page.route('**/discussion', async (route) => {
+      await line.promise
+      await route.continue()
+    })
+    const sent = page.waitForRequest(/discussion/)
+    await notes(page).pressSequentially('ประธานแจ้ง')
+    await sent
+    await notes(page).pressSequentially(' ที่ประชุมซักถาม')
+    line.resolve()
+    await said(page, 'บันทึกแล้ว')
+    t.is(await notes(page).inputValue(), 'ประธานแจ้ง ที่ประชุมซักถาม')
+    t.is(await savedOf(first), 'ประธานแจ้ง ที่ประชุมซักถาม')
 
-  line = Promise.withResolvers()
-  await notes(page).pressSequentially(' ไม่มีข้อสังเกต')
-  await page.getByRole('button', {name: 'ที่ประชุมรับทราบ'}).click()
-  await page.getByRole('button', {name: 'เริ่มพิจารณา'}).first().click()
-  await page.locator('#current').getByText('เรื่องที่สอง').waitFor()
-  t.is(await notes(page).inputValue(), '', 'the next item begins empty')
-  line.resolve()
-  for (let waited = 0; !(await savedOf(first)).endsWith('ไม่มีข้อสังเกต') && waited < 200; waited++)
-    await page.waitForTimeout(100)
-  t.is(await savedOf(first), 'ประธานแจ้ง ที่ประชุมซักถาม ไม่มีข้อสังเกต', 'the last words came from the next page')
-  t.is(await savedOf(second), '')
-})
+    line = Promise.withResolvers()
+    await notes(page).pressSequentially(' ไม่มีข้อสังเกต')
+    await page.getByRole('button', {name: 'ที่ประชุมรับทราบ'}).click()
+    await page.getByRole('button', {name: 'เริ่มพิจารณา'}).first().click()
+    await page.locator('#current').getByText('เรื่องที่สอง').waitFor()
+    t.is(await notes(page).inputValue(), '', 'the next item begins empty')
+    line.resolve()
+    for (let waited = 0; !(await savedOf(first)).endsWith('ไม่มีข้อสังเกต') && waited < 200; waited++)
+      await page.waitForTimeout(100)
+    t.is(await savedOf(first), 'ประธานแจ้ง ที่ประชุมซักถาม ไม่มีข้อสังเกต', 'the last words came from the next page')
+    t.is(await savedOf(second), '')
+  },
+)
 
 test.serial('a failed autosave of discussion notes is reported, and is retried until it succeeds', async (t) => {
   const {first, windowOf, savedOf} = await roomOfTwo(t)
@@ -69,20 +72,23 @@ test.serial('a failed autosave of discussion notes is reported, and is retried u
   t.is(await savedOf(first), 'ถ้อยคำที่ต้องไม่หาย')
 })
 
-test.serial('when two windows edit the same notes, the second shows the first one’s text and asks before overwriting it', async (t) => {
-  const {first, windowOf, savedOf} = await roomOfTwo(t)
-  const one = await windowOf()
-  const other = await windowOf()
-  await notes(one).fill('จากหน้าต่างแรก')
-  await said(one, 'บันทึกแล้ว')
-  await notes(other).fill('จากหน้าต่างที่สอง')
-  await said(other, /มีการบันทึกข้อความจากหน้าต่างอื่นแล้ว[\s\S]*จากหน้าต่างแรก/)
-  t.is(await savedOf(first), 'จากหน้าต่างแรก', 'nothing is written over unasked')
-  await notes(other).fill('จากหน้าต่างแรก จากหน้าต่างที่สอง')
-  await other.getByRole('button', {name: 'บันทึกข้ออภิปราย'}).click()
-  await said(other, /^บันทึกแล้ว/)
-  t.is(await savedOf(first), 'จากหน้าต่างแรก จากหน้าต่างที่สอง')
-})
+test.serial(
+  'when two windows edit the same notes, the second shows the first one’s text and asks before overwriting it',
+  async (t) => {
+    const {first, windowOf, savedOf} = await roomOfTwo(t)
+    const one = await windowOf()
+    const other = await windowOf()
+    await notes(one).fill('จากหน้าต่างแรก')
+    await said(one, 'บันทึกแล้ว')
+    await notes(other).fill('จากหน้าต่างที่สอง')
+    await said(other, /มีการบันทึกข้อความจากหน้าต่างอื่นแล้ว[\s\S]*จากหน้าต่างแรก/)
+    t.is(await savedOf(first), 'จากหน้าต่างแรก', 'nothing is written over unasked')
+    await notes(other).fill('จากหน้าต่างแรก จากหน้าต่างที่สอง')
+    await other.getByRole('button', {name: 'บันทึกข้ออภิปราย'}).click()
+    await said(other, /^บันทึกแล้ว/)
+    t.is(await savedOf(first), 'จากหน้าต่างแรก จากหน้าต่างที่สอง')
+  },
+)
 
 test.serial('a form draft belongs to one record only, and is cleared once the form is saved', async (t) => {
   const {meeting, windowOf, first} = await roomOfTwo(t)

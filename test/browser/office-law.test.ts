@@ -8,8 +8,8 @@ import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
-import {textboxByLabel, openActionsMenu} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openActionsMenu, textboxByLabel} from './user-actions.ts'
 
 let cookies = {head: '', officer: '', governor: ''}
 
@@ -63,44 +63,49 @@ test.serial('a forecast breach is assigned to an officer, who prevents it', asyn
   t.is(await officer.getByText('ตามที่ได้รับมอบหมาย').count(), 0)
 })
 
-test.serial('a change to a rule’s parameter is previewed, approved and applied from its start date, leaving earlier results unchanged', async (t) => {
-  const {deps, holding} = house()
-  const head = await holding(cookies.head, {refusals: 'expected'})
-  await head.goto('/compliance/rules/civil-service/absence-over-15-days')
-  await openActionsMenu(head)
-  await follow(head, 'แก้ไขตัวเลข')
-  const typed = {
-    'number-days': '7',
-    fromDay: '14/1/2570',
-    reason: 'ตามตัวบทฉบับใหม่',
-    title: 'ขาดราชการเกิน 7 วัน',
-    titleEn: '',
-  }
-  for (const [name, text] of Object.entries(typed)) await head.locator(`[name=${name}]`).fill(text)
-  await head.locator('[name=scans]').setInputFiles({name: 'ตัวบท.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})
-  await press(head, 'บันทึกร่างและดูผลกระทบ')
-  await head.getByText('กำลังคำนวณผลกระทบ').waitFor()
-  await runJobs(deps)
-  t.regex(await head.locator('#impact tbody').innerText(), /นายหายไป[\s\S]*ไม่เข้าเกณฑ์[\s\S]*ไม่เป็นไปตามเกณฑ์/)
-  await follow(head, 'เสนออนุมัติ')
-  await press(head, 'เสนออนุมัติ')
-
-  const governor = await holding(cookies.governor)
-  await governor.goto(head.url())
-  t.regex(await governor.getByRole('main').innerText(), /จากเดิม “15” เป็น “7”[\s\S]*เปลี่ยนไป 1 รายการ/)
-  await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
-  await governor.getByRole('main').getByRole('button', {name: 'ลงนาม'}).click()
-  await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
-  await runJobs(deps)
-
-  const differences = async (day: string) => {
-    await head.goto('/compliance/look-back')
-    await textboxByLabel(head, 'ผล ณ วันที่').fill(day)
-    await press(head, 'แสดงผล')
-    await press(head, 'ตรวจย้อนหลังด้วยข้อมูลปัจจุบัน')
+test.serial(
+  'a change to a rule’s parameter is previewed, approved and applied from its start date, leaving earlier results unchanged',
+  async (t) => {
+    const {deps, holding} = house()
+    const head = await holding(cookies.head, {refusals: 'expected'})
+    await head.goto('/compliance/rules/civil-service/absence-over-15-days')
+    await openActionsMenu(head)
+    await follow(head, 'แก้ไขตัวเลข')
+    const typed = {
+      'number-days': '7',
+      fromDay: '14/1/2570',
+      reason: 'ตามตัวบทฉบับใหม่',
+      title: 'ขาดราชการเกิน 7 วัน',
+      titleEn: '',
+    }
+    for (const [name, text] of Object.entries(typed)) await head.locator(`[name=${name}]`).fill(text)
+    await head
+      .locator('[name=scans]')
+      .setInputFiles({name: 'ตัวบท.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})
+    await press(head, 'บันทึกร่างและดูผลกระทบ')
+    await head.getByText('กำลังคำนวณผลกระทบ').waitFor()
     await runJobs(deps)
-    await head.locator('#job .btn-primary').click()
-    return head.locator('#results tr', {hasText: 'นายหายไป'}).count()
-  }
-  t.deepEqual([await differences('13/1/2570'), await differences('14/1/2570')], [0, 1])
-})
+    t.regex(await head.locator('#impact tbody').innerText(), /นายหายไป[\s\S]*ไม่เข้าเกณฑ์[\s\S]*ไม่เป็นไปตามเกณฑ์/)
+    await follow(head, 'เสนออนุมัติ')
+    await press(head, 'เสนออนุมัติ')
+
+    const governor = await holding(cookies.governor)
+    await governor.goto(head.url())
+    t.regex(await governor.getByRole('main').innerText(), /จากเดิม “15” เป็น “7”[\s\S]*เปลี่ยนไป 1 รายการ/)
+    await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
+    await governor.getByRole('main').getByRole('button', {name: 'ลงนาม'}).click()
+    await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+    await runJobs(deps)
+
+    const differences = async (day: string) => {
+      await head.goto('/compliance/look-back')
+      await textboxByLabel(head, 'ผล ณ วันที่').fill(day)
+      await press(head, 'แสดงผล')
+      await press(head, 'ตรวจย้อนหลังด้วยข้อมูลปัจจุบัน')
+      await runJobs(deps)
+      await head.locator('#job .btn-primary').click()
+      return head.locator('#results tr', {hasText: 'นายหายไป'}).count()
+    }
+    t.deepEqual([await differences('13/1/2570'), await differences('14/1/2570')], [0, 1])
+  },
+)

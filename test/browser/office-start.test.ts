@@ -50,38 +50,41 @@ test.serial(
   },
 )
 
-test.serial('one form creates the account setup slips for whole offices, and HR confirms the heads’ roles from a signed order', async (t) => {
-  const {deps, holding} = house()
-  const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
-  const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
-  await insertTestOfficial(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
-  await insertTestOfficial(deps, unitId, {firstName: 'สมปอง'})
-  await person(deps, {roles: ['unit-head'], unitId})
-  const admin = await holding((await person(deps, {roles: ['administrator']})).cookie)
-  await admin.goto('/accounts/from-register')
-  await admin.locator('[name="all"]').check()
-  await admin.locator('main form button[type="submit"]').click()
-  await admin.locator('.account-slip').first().waitFor()
-  t.is(await admin.locator('.account-slip').count(), 2)
+test.serial(
+  'one form creates the account setup slips for whole offices, and HR confirms the heads’ roles from a signed order',
+  async (t) => {
+    const {deps, holding} = house()
+    const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
+    const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
+    await insertTestOfficial(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
+    await insertTestOfficial(deps, unitId, {firstName: 'สมปอง'})
+    await person(deps, {roles: ['unit-head'], unitId})
+    const admin = await holding((await person(deps, {roles: ['administrator']})).cookie)
+    await admin.goto('/accounts/from-register')
+    await admin.locator('[name="all"]').check()
+    await admin.locator('main form button[type="submit"]').click()
+    await admin.locator('.account-slip').first().waitFor()
+    t.is(await admin.locator('.account-slip').count(), 2)
 
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
-  const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
-  await hr.goto('/')
-  await hr.getByRole('link', {name: 'ยืนยันบทบาทตามคำสั่งที่ลงนามแล้ว'}).click()
-  await hr.getByLabel('สมศรี').check()
-  await hr.locator('[name="doneOn"]').fill('4/1/2560')
-  await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')
-  await hr.getByLabel('ชื่อผู้ลงนาม').fill('นายสมชาย ใจดี')
-  const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
-  async function send() {
-    await hr.locator('[name="scans"]').setInputFiles(scan)
-    await hr.getByRole('button', {name: 'ยืนยันบทบาท', exact: true}).click()
-  }
-  await send()
-  await hr.getByText('เดือนและปีถูกต้องหรือไม่').waitFor()
-  await hr.locator('[name="doneOn"]').fill('4/1/2570')
-  await send()
-  await hr.getByRole('link', {name: 'สมศรี'}).click()
-  await hr.getByText('บันทึกจากเอกสารกระดาษเมื่อ').waitFor()
-  t.deepEqual([await findAxeViolations(hr), await findHorizontalOverflow(hr)], [[], []])
-})
+    const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
+    const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
+    await hr.goto('/')
+    await hr.getByRole('link', {name: 'ยืนยันบทบาทตามคำสั่งที่ลงนามแล้ว'}).click()
+    await hr.getByLabel('สมศรี').check()
+    await hr.locator('[name="doneOn"]').fill('4/1/2560')
+    await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')
+    await hr.getByLabel('ชื่อผู้ลงนาม').fill('นายสมชาย ใจดี')
+    const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
+    async function send() {
+      await hr.locator('[name="scans"]').setInputFiles(scan)
+      await hr.getByRole('button', {name: 'ยืนยันบทบาท', exact: true}).click()
+    }
+    await send()
+    await hr.getByText('เดือนและปีถูกต้องหรือไม่').waitFor()
+    await hr.locator('[name="doneOn"]').fill('4/1/2570')
+    await send()
+    await hr.getByRole('link', {name: 'สมศรี'}).click()
+    await hr.getByText('บันทึกจากเอกสารกระดาษเมื่อ').waitFor()
+    t.deepEqual([await findAxeViolations(hr), await findHorizontalOverflow(hr)], [[], []])
+  },
+)

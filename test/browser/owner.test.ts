@@ -4,8 +4,8 @@ import {readWordPart} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {textboxByLabel, mainHeading} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 let cookies = {owner: '', hr: ''}
 const house = setUpBrowserApp({

@@ -4,7 +4,7 @@ import type {Page} from 'playwright-core'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
 import {secretItemPattern} from '../support/committee/packs.ts'
-import {extractPdfPages, buildTestPdf} from '../support/formats/pdf.ts'
+import {buildTestPdf, extractPdfPages} from '../support/formats/pdf.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -55,62 +55,69 @@ const inked = `(() => {
   return canvas.getContext('2d').getImageData(0, 0, canvas.width, 400).data.filter((value) => value < 60).length
 })()`
 
-test.serial('a member reads the meeting pack on a phone, including a secret item from which another member is recused', async (t) => {
-  t.timeout(240_000)
-  const secretary = await house().as('secretary')
-  await secretary.goto('/meetings/new')
-  await secretary.getByLabel('คณะกรรมการ', {exact: true}).selectOption({label: 'อ.ก.พ.จังหวัดมุกดาหาร'})
-  await secretary.getByRole('textbox', {name: 'วันประชุม'}).fill('25/1/2570')
-  await secretary.getByLabel('สถานที่').fill('ห้องประชุมแก้วมุกดา')
-  await secretary.getByRole('button', {name: 'กำหนดการประชุม'}).click()
-  const first = await add(secretary, 'กรอบการประเมินผลการปฏิบัติราชการ', await pdf('เอกสาร.pdf', 'ตารางน้ำหนักคะแนน', 'เกณฑ์'))
-  await add(secretary, 'การลงโทษทางวินัย', await pdf('สำนวน.pdf', 'พยานปากเอก'), 'มาลี ศรีมุกดา')
-  await add(secretary, 'ข้าราชการดีเด่น', await pdf('เอกสาร.pdf', 'รายชื่อผู้ได้รับการเสนอ'))
-  await secretary.getByRole('link', {name: 'บันทึกการส่งหนังสือเชิญ'}).click()
-  await secretary.getByLabel('เลขที่หนังสือเชิญ').fill('มห 0017/ว 90')
-  await secretary.getByRole('button', {name: 'บันทึกว่าส่งแล้ว'}).click()
-  const meeting = new URL(secretary.url()).pathname
+test.serial(
+  'a member reads the meeting pack on a phone, including a secret item from which another member is recused',
+  async (t) => {
+    t.timeout(240_000)
+    const secretary = await house().as('secretary')
+    await secretary.goto('/meetings/new')
+    await secretary.getByLabel('คณะกรรมการ', {exact: true}).selectOption({label: 'อ.ก.พ.จังหวัดมุกดาหาร'})
+    await secretary.getByRole('textbox', {name: 'วันประชุม'}).fill('25/1/2570')
+    await secretary.getByLabel('สถานที่').fill('ห้องประชุมแก้วมุกดา')
+    await secretary.getByRole('button', {name: 'กำหนดการประชุม'}).click()
+    const first = await add(
+      secretary,
+      'กรอบการประเมินผลการปฏิบัติราชการ',
+      await pdf('เอกสาร.pdf', 'ตารางน้ำหนักคะแนน', 'เกณฑ์'),
+    )
+    await add(secretary, 'การลงโทษทางวินัย', await pdf('สำนวน.pdf', 'พยานปากเอก'), 'มาลี ศรีมุกดา')
+    await add(secretary, 'ข้าราชการดีเด่น', await pdf('เอกสาร.pdf', 'รายชื่อผู้ได้รับการเสนอ'))
+    await secretary.getByRole('link', {name: 'บันทึกการส่งหนังสือเชิญ'}).click()
+    await secretary.getByLabel('เลขที่หนังสือเชิญ').fill('มห 0017/ว 90')
+    await secretary.getByRole('button', {name: 'บันทึกว่าส่งแล้ว'}).click()
+    const meeting = new URL(secretary.url()).pathname
 
-  await secretary.goto(first)
-  await secretary.getByRole('link', {name: 'แทนที่ด้วยฉบับแก้ไข'}).click()
-  await secretary.locator('input[type=file]').setInputFiles(await pdf('แก้ไข.pdf', 'ตารางที่แก้แล้ว', 'เกณฑ์'))
-  await secretary.getByRole('button', {name: 'แทนที่', exact: true}).click()
-  await secretary.getByText('แทนที่เอกสารแล้ว').waitFor()
+    await secretary.goto(first)
+    await secretary.getByRole('link', {name: 'แทนที่ด้วยฉบับแก้ไข'}).click()
+    await secretary.locator('input[type=file]').setInputFiles(await pdf('แก้ไข.pdf', 'ตารางที่แก้แล้ว', 'เกณฑ์'))
+    await secretary.getByRole('button', {name: 'แทนที่', exact: true}).click()
+    await secretary.getByText('แทนที่เอกสารแล้ว').waitFor()
 
-  const chair = await house().as('governor', phone)
-  await chair.goto('/')
-  await chair.locator(`a[href="${first}"]`).click()
-  await chair.getByRole('button', {name: 'รับทราบการเปลี่ยนแปลง'}).click()
-  await chair.getByText('รับทราบการเปลี่ยนแปลงแล้ว').waitFor()
-  await chair.getByRole('link', {name: 'อ่านทีละเรื่อง'}).click()
-  await chair.locator('[data-pdf]').scrollIntoViewIfNeeded()
-  await chair.locator('canvas[data-drawn]').first().waitFor()
-  t.true((await chair.evaluate<number>(inked)) > 20)
-  await chair.locator('canvas').first().scrollIntoViewIfNeeded()
-  const place = await chair.evaluate('scrollY')
-  await chair.getByRole('link', {name: 'เขียนบันทึก'}).click()
-  await chair.getByRole('textbox', {name: 'บันทึกส่วนตัว'}).fill('ถามเรื่องน้ำหนัก')
-  await chair.getByText(/^บันทึกแล้ว/).waitFor()
-  await chair.getByRole('link', {name: 'ปิดบันทึก'}).click()
-  t.is(await chair.evaluate('scrollY'), place, 'writing a note does not lose his place')
-  t.deepEqual([...(await findHorizontalOverflow(chair)), ...(await findAxeViolations(chair))], [])
-  await chair.getByRole('link', {name: 'เรื่องถัดไป 4.2 (ลับ)'}).click()
-  await chair.getByRole('heading', {name: 'การลงโทษทางวินัย'}).waitFor()
-  const whole = await packOf(chair)
-  t.regex(whole.join(), /จัดทำครั้งที่ 2.*ตารางที่แก้แล้ว.*พยานปากเอก/s)
-  await chair.goto(`${meeting}/notes`)
-  await chair.getByText('ถามเรื่องน้ำหนัก').waitFor()
+    const chair = await house().as('governor', phone)
+    await chair.goto('/')
+    await chair.locator(`a[href="${first}"]`).click()
+    await chair.getByRole('button', {name: 'รับทราบการเปลี่ยนแปลง'}).click()
+    await chair.getByText('รับทราบการเปลี่ยนแปลงแล้ว').waitFor()
+    await chair.getByRole('link', {name: 'อ่านทีละเรื่อง'}).click()
+    await chair.locator('[data-pdf]').scrollIntoViewIfNeeded()
+    await chair.locator('canvas[data-drawn]').first().waitFor()
+    t.true((await chair.evaluate<number>(inked)) > 20)
+    await chair.locator('canvas').first().scrollIntoViewIfNeeded()
+    const place = await chair.evaluate('scrollY')
+    await chair.getByRole('link', {name: 'เขียนบันทึก'}).click()
+    await chair.getByRole('textbox', {name: 'บันทึกส่วนตัว'}).fill('ถามเรื่องน้ำหนัก')
+    await chair.getByText(/^บันทึกแล้ว/).waitFor()
+    await chair.getByRole('link', {name: 'ปิดบันทึก'}).click()
+    t.is(await chair.evaluate('scrollY'), place, 'writing a note does not lose his place')
+    t.deepEqual([...(await findHorizontalOverflow(chair)), ...(await findAxeViolations(chair))], [])
+    await chair.getByRole('link', {name: 'เรื่องถัดไป 4.2 (ลับ)'}).click()
+    await chair.getByRole('heading', {name: 'การลงโทษทางวินัย'}).waitFor()
+    const whole = await packOf(chair)
+    t.regex(whole.join(), /จัดทำครั้งที่ 2.*ตารางที่แก้แล้ว.*พยานปากเอก/s)
+    await chair.goto(`${meeting}/notes`)
+    await chair.getByText('ถามเรื่องน้ำหนัก').waitFor()
 
-  const recused = await house().as('member', phone)
-  await recused.goto(first)
-  await recused.getByRole('link', {name: 'เรื่องถัดไป 4.3'}).click()
-  const without = await packOf(recused)
-  t.notRegex(without.join(), secretItemPattern)
-  t.is(without.at(-1), whole.at(-1), 'the last page has the same number')
+    const recused = await house().as('member', phone)
+    await recused.goto(first)
+    await recused.getByRole('link', {name: 'เรื่องถัดไป 4.3'}).click()
+    const without = await packOf(recused)
+    t.notRegex(without.join(), secretItemPattern)
+    t.is(without.at(-1), whole.at(-1), 'the last page has the same number')
 
-  await secretary.goto(`${meeting}/pack/paper`)
-  await secretary.getByRole('combobox', {name: 'กรรมการ'}).fill('มาลี')
-  await secretary.getByRole('option', {name: /มาลี/}).click()
-  await secretary.getByRole('button', {name: 'จัดทำเล่มเอกสาร'}).click()
-  await secretary.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
-})
+    await secretary.goto(`${meeting}/pack/paper`)
+    await secretary.getByRole('combobox', {name: 'กรรมการ'}).fill('มาลี')
+    await secretary.getByRole('option', {name: /มาลี/}).click()
+    await secretary.getByRole('button', {name: 'จัดทำเล่มเอกสาร'}).click()
+    await secretary.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
+  },
+)

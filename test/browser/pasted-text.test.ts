@@ -1,6 +1,6 @@
 import test from 'ava'
 import {setUpFindingResponses} from '../support/answers.ts'
-import {findPageProblems} from './soundness.ts'
+import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})

@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Page, Response} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
-import {findAxeViolations, listLoadedFonts, findHorizontalOverflow} from './checks.ts'
-import {textboxByLabel, openPersonnelFile} from './deeds.ts'
-import {findPageProblems} from './soundness.ts'
+import {findAxeViolations, findHorizontalOverflow, listLoadedFonts} from './checks.ts'
+import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openPersonnelFile, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 

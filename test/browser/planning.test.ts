@@ -7,8 +7,8 @@ import {findUnitByName} from '#modules/personnel'
 import {findOpenAccountId} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
-import {textboxByLabel, mainHeading} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 

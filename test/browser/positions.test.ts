@@ -1,11 +1,15 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {type PositionImportField, positionImportHeadings, positionImportFields} from '#modules/personnel/position/position-import.ts'
+import {
+  type PositionImportField,
+  positionImportFields,
+  positionImportHeadings,
+} from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
 import {person as account} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {xlsxMimeType} from './user-actions.ts'
 
 let cookie = ''
 const house = setUpBrowserApp({

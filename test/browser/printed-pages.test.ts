@@ -3,7 +3,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {thaiDigits} from '#thai'
 import {findInstalledProgram} from '../support/installed.ts'
-import {lacksBodyText, buildLongDocuments, documentWithNumbers, extractSortedNumbers} from '../support/long-papers.ts'
+import {buildLongDocuments, documentWithNumbers, extractSortedNumbers, lacksBodyText} from '../support/long-papers.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
@@ -22,11 +22,15 @@ onPaper('no printed page is blank or contains only a signature, and no number is
   const page = await house().as('chief-auditor')
   await page.goto('/audit/risk/print')
   const bare: string[] = []
-  for (const {name, inside} of buildLongDocuments([21, 47])) if ((await printed(page, inside)).some(lacksBodyText)) bare.push(name)
+  for (const {name, inside} of buildLongDocuments([21, 47]))
+    if ((await printed(page, inside)).some(lacksBodyText)) bare.push(name)
   t.is((await printed(page, '<h2 class="paper-heading">ข้อตรวจพบ</h2><p>สั้น</p>')).length, 1, 'begins with a heading')
   t.deepEqual(bare, [])
   const thai = thaiDigits(documentWithNumbers)
-  t.deepEqual(extractSortedNumbers((await printed(page, thai)).join('\n')), extractSortedNumbers(thai.replace(/<[^>]*>/g, ' ')))
+  t.deepEqual(
+    extractSortedNumbers((await printed(page, thai)).join('\n')),
+    extractSortedNumbers(thai.replace(/<[^>]*>/g, ' ')),
+  )
 })
 
 onPaper('a secret document has its classification mark at the top and bottom of every printed page', async (t) => {

@@ -3,8 +3,8 @@ import type {Page} from 'playwright-core'
 import {person} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {textboxByLabel, clickMenuEntry, openTab} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {clickMenuEntry, openTab, textboxByLabel} from './user-actions.ts'
 
 let cookies = {owner: '', officer: ''}
 const house = setUpBrowserApp({
@@ -22,28 +22,31 @@ const house = setUpBrowserApp({
 const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 
-test.serial('an official requests a copy of their personal data, and downloads it once the data protection officer grants the request', async (t) => {
-  const own = await house().holding(cookies.owner)
-  await own.goto('/')
-  await follow(own, 'ประวัติของฉัน')
-  await openTab(own, 'other')
-  await follow(own, 'ขอสำเนาข้อมูลทั้งหมด')
-  await press(own, 'ส่งคำขอ')
-  await own.getByText('รับคำขอแล้ว').waitFor()
+test.serial(
+  'an official requests a copy of their personal data, and downloads it once the data protection officer grants the request',
+  async (t) => {
+    const own = await house().holding(cookies.owner)
+    await own.goto('/')
+    await follow(own, 'ประวัติของฉัน')
+    await openTab(own, 'other')
+    await follow(own, 'ขอสำเนาข้อมูลทั้งหมด')
+    await press(own, 'ส่งคำขอ')
+    await own.getByText('รับคำขอแล้ว').waitFor()
 
-  const officer = await house().holding(cookies.officer)
-  await officer.goto('/')
-  await clickMenuEntry(officer, '/duties/privacy')
-  await follow(officer, 'ขอดูและรับสำเนา')
-  await officer.getByRole('link', {name: 'ตอบคำขอ', exact: true}).click()
-  await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()
-  await textboxByLabel(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
-  await press(officer, 'บันทึกคำตอบและออกหนังสือ')
-  await officer.getByRole('link', {name: 'หนังสือแจ้งผล'}).waitFor()
+    const officer = await house().holding(cookies.officer)
+    await officer.goto('/')
+    await clickMenuEntry(officer, '/duties/privacy')
+    await follow(officer, 'ขอดูและรับสำเนา')
+    await officer.getByRole('link', {name: 'ตอบคำขอ', exact: true}).click()
+    await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()
+    await textboxByLabel(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
+    await press(officer, 'บันทึกคำตอบและออกหนังสือ')
+    await officer.getByRole('link', {name: 'หนังสือแจ้งผล'}).waitFor()
 
-  await own.goto('/')
-  await follow(own, 'รับสำเนาข้อมูลส่วนบุคคล')
-  const [download] = await Promise.all([own.waitForEvent('download'), follow(own, 'ดาวน์โหลดสำเนาพร้อมเอกสาร')])
-  t.is(await download.failure(), null)
-  t.regex(download.suggestedFilename(), /\.zip$/)
-})
+    await own.goto('/')
+    await follow(own, 'รับสำเนาข้อมูลส่วนบุคคล')
+    const [download] = await Promise.all([own.waitForEvent('download'), follow(own, 'ดาวน์โหลดสำเนาพร้อมเอกสาร')])
+    t.is(await download.failure(), null)
+    t.regex(download.suggestedFilename(), /\.zip$/)
+  },
+)

@@ -7,37 +7,43 @@ import {setUpBrowserApp} from './support.ts'
 const house = setUpBrowserApp({seed: async () => undefined})
 
 for (const width of [1366, 375])
-  test.serial(`at ${width} pixels, typed meeting proceedings survive closing the tab and appear in the minutes`, async (t) => {
-    const {secretary, meeting, minutes} = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({title: 'เรื่องที่สอง'})])
-    const open = async () => {
-      const page = await house().holding(secretary.cookie ?? '')
-      await page.setViewportSize({width, height: 800})
-      await page.goto(`${secretary.url}${meeting}/proceedings`)
-      return page
-    }
-    const first = await open()
-    await first.getByLabel('เลิกประชุมเวลา').fill('11.45')
-    for (const present of await first.getByLabel('มาที่ห้องประชุม').all()) await present.check()
-    const voted = first.locator('.proceedings-item').first()
-    t.false(await voted.getByLabel('มติ หรือข้อเสนอ').isVisible())
-    await voted.getByLabel('ข้ออภิปราย').fill('ประธานชี้แจงเพิ่มเติม')
-    await voted.getByLabel('ลงคะแนน', {exact: true}).check()
-    await voted.getByRole('textbox', {name: 'เห็นชอบ', exact: true}).fill('4')
-    await voted.getByRole('textbox', {name: 'ไม่เห็นชอบ', exact: true}).fill('1')
-    await voted.locator('summary').first().click()
-    await voted.getByRole('combobox', {name: 'นายปิติ ยินดี'}).selectOption('out')
-    await first.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
-    t.deepEqual([await findHorizontalOverflow(first), await findAxeViolations(first)], [[], []])
-    await first.close()
+  test.serial(
+    `at ${width} pixels, typed meeting proceedings survive closing the tab and appear in the minutes`,
+    async (t) => {
+      const {secretary, meeting, minutes} = await meetingTypedLater(t, [
+        agendaItemInput(),
+        agendaItemInput({title: 'เรื่องที่สอง'}),
+      ])
+      const open = async () => {
+        const page = await house().holding(secretary.cookie ?? '')
+        await page.setViewportSize({width, height: 800})
+        await page.goto(`${secretary.url}${meeting}/proceedings`)
+        return page
+      }
+      const first = await open()
+      await first.getByLabel('เลิกประชุมเวลา').fill('11.45')
+      for (const present of await first.getByLabel('มาที่ห้องประชุม').all()) await present.check()
+      const voted = first.locator('.proceedings-item').first()
+      t.false(await voted.getByLabel('มติ หรือข้อเสนอ').isVisible())
+      await voted.getByLabel('ข้ออภิปราย').fill('ประธานชี้แจงเพิ่มเติม')
+      await voted.getByLabel('ลงคะแนน', {exact: true}).check()
+      await voted.getByRole('textbox', {name: 'เห็นชอบ', exact: true}).fill('4')
+      await voted.getByRole('textbox', {name: 'ไม่เห็นชอบ', exact: true}).fill('1')
+      await voted.locator('summary').first().click()
+      await voted.getByRole('combobox', {name: 'นายปิติ ยินดี'}).selectOption('out')
+      await first.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
+      t.deepEqual([await findHorizontalOverflow(first), await findAxeViolations(first)], [[], []])
+      await first.close()
 
-    const second = await open()
-    await second.getByLabel('มีมติโดยไม่มีผู้คัดค้าน').last().check()
-    await second.getByRole('button', {name: 'บันทึกและจัดทำร่างรายงานการประชุม'}).click()
-    await second.waitForURL(/minutes$/)
-    const [decided, assented] = (await minutes()).parts[3].items
-    t.regex([...decided.paragraphs, ...decided.resolution].join(), /ปิติ.*ประธานชี้แจงเพิ่มเติม.*เห็นชอบตามที่เสนอ.*เห็นชอบ 4/)
-    t.is(assented.resolution[0], 'เห็นชอบตามที่เสนอ')
-  })
+      const second = await open()
+      await second.getByLabel('มีมติโดยไม่มีผู้คัดค้าน').last().check()
+      await second.getByRole('button', {name: 'บันทึกและจัดทำร่างรายงานการประชุม'}).click()
+      await second.waitForURL(/minutes$/)
+      const [decided, assented] = (await minutes()).parts[3].items
+      t.regex([...decided.paragraphs, ...decided.resolution].join(), /ปิติ.*ประธานชี้แจงเพิ่มเติม.*เห็นชอบตามที่เสนอ.*เห็นชอบ 4/)
+      t.is(assented.resolution[0], 'เห็นชอบตามที่เสนอ')
+    },
+  )
 
 test.serial('a form that is saved after confirming a warning leaves no draft in the browser', async (t) => {
   const {secretary, meeting, items, plain, record} = await meetingTypedLater(t)

@@ -4,9 +4,9 @@ import {egpHeadings2568, egpRow} from '../support/audit/procurement.ts'
 import {createEngagementInState} from '../support/audit/working-papers.ts'
 import {person} from '../support/people.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
-import {textboxByLabel, mainHeading} from './deeds.ts'
-import {desktopScreen, findPageProblems} from './soundness.ts'
+import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: async () => {}})
 
@@ -23,7 +23,12 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
   const {deps, holding} = house()
   const {id} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
-  const engagement = await createEngagementInState(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const engagement = await createEngagementInState(
+    deps,
+    id('หน่วยงานตรวจสอบภายใน'),
+    id('สำนักงานคลังจังหวัดมุกดาหาร'),
+    'fieldwork',
+  )
   const page = await holding(cookie)
   const follow = (name: string) => page.getByRole('link', {name, exact: true}).first().click()
   const press = (name: string) => page.getByRole('button', {name, exact: true}).first().click()

@@ -21,65 +21,71 @@ const typedIn = async (page: Page, at: number) => {
   return (await Promise.all(cells.map((cell) => cell.inputValue()))).join('')
 }
 
-test.serial('two auditors score 13 auditable areas concurrently, with one keystroke per score and no clicks', async (t) => {
-  const {as, deps} = house()
-  const unitId = await unit()
-  await runnerOnDate(deps, deps.clock.today())('auditor', (tx) => copyUniverseFromLastYear(tx, unitId, 2571))
-  await insertManyAuditables(deps, unitId, 1, () => ({}))
-  const chief = await as('chief-auditor')
-  const auditor = await as('auditor')
-  const score = async (page: Page, keys: string) => {
-    await page.goto(grid)
-    await page.locator('.scoring-score:focus').waitFor()
-    await page.keyboard.type(keys)
-    await saved(page, 13)
-    return keys.length
-  }
-  const counted = await Promise.all([score(chief, '32123'.repeat(13)), score(auditor, `${'32123'.repeat(12)}32323`)])
-  t.deepEqual(counted, [65, 65])
-  const rows = await deps.db
-    .selectFrom('auditable')
-    .select(['assessors', 'risk'])
-    .where('fiscalYear', '=', 2571)
-    .orderBy('risk')
-    .execute()
-  t.deepEqual(rows, [...Array(12).fill({assessors: 2, risk: 225}), {assessors: 2, risk: 240}])
-  await chief.getByRole('link', {name: 'สรุปผลการประเมิน'}).waitFor()
-  await chief.keyboard.press('Enter')
-  await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
-  t.deepEqual(await chief.locator('.scoring mark').allInnerTexts(), ['≠ 3'])
-  t.deepEqual(await findAxeViolations(chief), [])
-  const governor = await as('governor')
-  await governor.goto(grid)
-  t.is(await governor.locator('.scoring mark').count(), 2, 'who only reads sees both sides')
-  t.deepEqual(await findAxeViolations(governor), [])
-})
+test.serial(
+  'two auditors score 13 auditable areas concurrently, with one keystroke per score and no clicks',
+  async (t) => {
+    const {as, deps} = house()
+    const unitId = await unit()
+    await runnerOnDate(deps, deps.clock.today())('auditor', (tx) => copyUniverseFromLastYear(tx, unitId, 2571))
+    await insertManyAuditables(deps, unitId, 1, () => ({}))
+    const chief = await as('chief-auditor')
+    const auditor = await as('auditor')
+    const score = async (page: Page, keys: string) => {
+      await page.goto(grid)
+      await page.locator('.scoring-score:focus').waitFor()
+      await page.keyboard.type(keys)
+      await saved(page, 13)
+      return keys.length
+    }
+    const counted = await Promise.all([score(chief, '32123'.repeat(13)), score(auditor, `${'32123'.repeat(12)}32323`)])
+    t.deepEqual(counted, [65, 65])
+    const rows = await deps.db
+      .selectFrom('auditable')
+      .select(['assessors', 'risk'])
+      .where('fiscalYear', '=', 2571)
+      .orderBy('risk')
+      .execute()
+    t.deepEqual(rows, [...Array(12).fill({assessors: 2, risk: 225}), {assessors: 2, risk: 240}])
+    await chief.getByRole('link', {name: 'สรุปผลการประเมิน'}).waitFor()
+    await chief.keyboard.press('Enter')
+    await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
+    t.deepEqual(await chief.locator('.scoring mark').allInnerTexts(), ['≠ 3'])
+    t.deepEqual(await findAxeViolations(chief), [])
+    const governor = await as('governor')
+    await governor.goto(grid)
+    t.is(await governor.locator('.scoring mark').count(), 2, 'who only reads sees both sides')
+    t.deepEqual(await findAxeViolations(governor), [])
+  },
+)
 
-test.serial('in the scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a second tab reports the conflict', async (t) => {
-  const {as} = house()
-  const page = await as('auditor')
-  const other = await as('auditor', {refusals: 'expected'})
-  for (const each of [page, other]) {
-    await each.goto(grid)
-    await each.locator('.scoring-score').first().focus()
-  }
-  const suggested = await page.locator('.scoring-score').nth(5).getAttribute('data-suggested')
-  await page.keyboard.press('4')
-  await page.getByText('โปรดให้คะแนนเป็นตัวเลข 1 ถึง 3').waitFor()
-  // On a Thai keyboard layout, the 1 key produces this character.
-  await page.locator(':focus').dispatchEvent('keydown', {key: 'ๅ', code: 'Digit1'})
-  for (const key of ['ArrowRight', '3', 'Enter', 'Space', 'ArrowLeft', 'ArrowDown', '1', 'ArrowUp'])
-    await page.keyboard.press(key)
-  await page.keyboard.type('1')
-  await page.locator('#q').focus()
-  await page.locator('[data-state="unsaved"]').first().waitFor({state: 'detached'})
-  t.deepEqual(await Promise.all([0, 1, 2].map((at) => typedIn(page, at))), ['12323', `${suggested}1123`, '12123'])
-  await other.keyboard.type('22222')
-  await other.getByText('เป็น “1 2 3 2 3” ไว้ในหน้าต่างอื่น').waitFor()
-  await other.getByRole('button', {name: 'บันทึกคะแนน'}).click()
-  await other.getByText('บันทึกคะแนนแล้ว').waitFor()
-  t.deepEqual([await typedIn(other, 0), await typedIn(other, 2)], ['22222', '12123'])
-})
+test.serial(
+  'in the scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a second tab reports the conflict',
+  async (t) => {
+    const {as} = house()
+    const page = await as('auditor')
+    const other = await as('auditor', {refusals: 'expected'})
+    for (const each of [page, other]) {
+      await each.goto(grid)
+      await each.locator('.scoring-score').first().focus()
+    }
+    const suggested = await page.locator('.scoring-score').nth(5).getAttribute('data-suggested')
+    await page.keyboard.press('4')
+    await page.getByText('โปรดให้คะแนนเป็นตัวเลข 1 ถึง 3').waitFor()
+    // On a Thai keyboard layout, the 1 key produces this character.
+    await page.locator(':focus').dispatchEvent('keydown', {key: 'ๅ', code: 'Digit1'})
+    for (const key of ['ArrowRight', '3', 'Enter', 'Space', 'ArrowLeft', 'ArrowDown', '1', 'ArrowUp'])
+      await page.keyboard.press(key)
+    await page.keyboard.type('1')
+    await page.locator('#q').focus()
+    await page.locator('[data-state="unsaved"]').first().waitFor({state: 'detached'})
+    t.deepEqual(await Promise.all([0, 1, 2].map((at) => typedIn(page, at))), ['12323', `${suggested}1123`, '12123'])
+    await other.keyboard.type('22222')
+    await other.getByText('เป็น “1 2 3 2 3” ไว้ในหน้าต่างอื่น').waitFor()
+    await other.getByRole('button', {name: 'บันทึกคะแนน'}).click()
+    await other.getByText('บันทึกคะแนนแล้ว').waitFor()
+    t.deepEqual([await typedIn(other, 0), await typedIn(other, 2)], ['22222', '12123'])
+  },
+)
 
 test.serial('a scoring grid of 300 auditable areas is paginated and usable on a phone', async (t) => {
   const {as, deps} = house()

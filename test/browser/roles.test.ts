@@ -1,6 +1,6 @@
 import test from 'ava'
-import {clickMenuEntry, mainHeading, listMenuPaths, openPersonnelFile, typeOfficialSearch} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {clickMenuEntry, listMenuPaths, mainHeading, openPersonnelFile, typeOfficialSearch} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
@@ -111,25 +111,28 @@ const walks: Walk[] = [
 ]
 
 for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
-  test.serial(`${account} sees only the menu entries, officials and personnel fields that the role allows`, async (t) => {
-    const page = await house().as(account)
-    await page.goto('/')
-    const menu = await listMenuPaths(page)
-    t.deepEqual(
-      [...inMenu, ...notInMenu].filter((path) => menu.includes(path)),
-      inMenu,
-    )
-    await clickMenuEntry(page, '/personnel/officials')
-    await page.getByText(`บุคลากร ${people} คน`).waitFor()
-    await openPersonnelFile(page, whose)
-    // `textContent` includes the text of hidden tabs.
-    const file = (await page.locator('main').textContent()) ?? ''
-    t.regex(file, sees)
-    t.notRegex(file, hidden)
-    t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)
-    await clickMenuEntry(page, '/compliance')
-    await mainHeading(page, 'ตรวจตามเกณฑ์').waitFor()
-  })
+  test.serial(
+    `${account} sees only the menu entries, officials and personnel fields that the role allows`,
+    async (t) => {
+      const page = await house().as(account)
+      await page.goto('/')
+      const menu = await listMenuPaths(page)
+      t.deepEqual(
+        [...inMenu, ...notInMenu].filter((path) => menu.includes(path)),
+        inMenu,
+      )
+      await clickMenuEntry(page, '/personnel/officials')
+      await page.getByText(`บุคลากร ${people} คน`).waitFor()
+      await openPersonnelFile(page, whose)
+      // `textContent` includes the text of hidden tabs.
+      const file = (await page.locator('main').textContent()) ?? ''
+      t.regex(file, sees)
+      t.notRegex(file, hidden)
+      t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)
+      await clickMenuEntry(page, '/compliance')
+      await mainHeading(page, 'ตรวจตามเกณฑ์').waitFor()
+    },
+  )
 
 test.serial('an official can see their own personnel file and no one else’s', async (t) => {
   const page = await house().as('official')

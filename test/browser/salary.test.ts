@@ -5,9 +5,9 @@ import {insertTestLeave} from '../support/personnel/leave.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {textboxByLabel} from './deeds.ts'
-import {phoneScreen} from './soundness.ts'
+import {phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {textboxByLabel} from './user-actions.ts'
 
 const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
 let cookies = {official: '', hr: '', governor: ''}

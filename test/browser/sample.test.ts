@@ -3,10 +3,10 @@ import {ledgerInFieldwork} from '../support/audit/analysis.ts'
 import {samplePayments, tickSheetSetupInput} from '../support/audit/tick-sheets.ts'
 import {htmlProblems} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
+import {collectBrowserErrors} from './browser-errors.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {collectBrowserErrors} from './complaints.ts'
-import {textboxByLabel, mainHeading} from './deeds.ts'
-import {phoneScreen} from './soundness.ts'
+import {phoneScreen} from './screen-checks.ts'
+import {mainHeading, textboxByLabel} from './user-actions.ts'
 
 test('an audit sample is planned, drawn and tested on a phone, and its conclusion goes into a working paper and a finding', async (t) => {
   const {auditor, address} = await ledgerInFieldwork(t, 'payments', samplePayments)
@@ -33,7 +33,11 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
     await page.getByText(text).first().waitFor()
     await page.waitForLoadState()
     const html = await (await page.request.get(page.url())).text()
-    problems.push(...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page, 'main')), ...(await htmlProblems(html)))
+    problems.push(
+      ...(await findHorizontalOverflow(page)),
+      ...(await findAxeViolations(page, 'main')),
+      ...(await htmlProblems(html)),
+    )
   }
 
   await page.goto(`${address}/samples`)

@@ -1,9 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {translator} from '#core'
-import {readPageJson, postAccepted} from '../support/audit/audit-plans.ts'
-import {acceptScheduleInput, scheduleProposal2571Path, schedule2571Path, engagementToSchedule, yearToSchedule} from '../support/audit/schedule.ts'
-import {desktopScreen, findPageProblems} from './soundness.ts'
+import {postAccepted, readPageJson} from '../support/audit/audit-plans.ts'
+import {
+  acceptScheduleInput,
+  engagementToSchedule,
+  schedule2571Path,
+  scheduleProposal2571Path,
+  yearToSchedule,
+} from '../support/audit/schedule.ts'
+import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -12,7 +18,10 @@ const follow = (page: Page, name: string) => page.getByRole('link', {name}).firs
 const press = (page: Page, name: string) => page.getByRole('button', {name}).first().click()
 
 /** Lists the page's layout and accessibility problems, in dark mode on a phone and in light mode on a desktop. */
-const faultsOn = async (page: Page) => [...(await findPageProblems(page, 'th')), ...(await findPageProblems(page, 'en'))]
+const faultsOn = async (page: Page) => [
+  ...(await findPageProblems(page, 'th')),
+  ...(await findPageProblems(page, 'en')),
+]
 
 /** The size of each printed page, in centimetres. */
 async function sheetsOf(page: Page) {
@@ -22,59 +31,62 @@ async function sheetsOf(page: Page) {
   )
 }
 
-test.serial('a year’s audits are scheduled from the automatic proposal, and rescheduled after an auditor’s sick leave', async (t) => {
-  const {deps, chief, auditors} = await yearToSchedule(t, {items: 9, auditors: 3})
-  const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
-  const page = await house().holding(chief.cookie, desktopScreen)
-  await page.goto(chief.client.url + schedule2571Path)
-  await follow(page, 'ให้ระบบเสนอตาราง')
-  await page.getByText('ข้อเสนอสำหรับ 9 งาน').waitFor()
-  t.deepEqual(await slots(), [])
-  await page.getByRole('checkbox', {name: 'ลูกหนี้เงินยืม'}).uncheck()
-  await page.locator('.gantt-unticked').first().waitFor()
-  await press(page, 'ใช้ข้อเสนอที่เลือก')
-  await page.getByText('ตามข้อเสนอลงในปฏิทินแล้ว 8 งาน').waitFor()
-  t.regex(await page.locator('#unplaced li').innerText(), /ลูกหนี้เงินยืม/)
-  const before = await slots()
+test.serial(
+  'a year’s audits are scheduled from the automatic proposal, and rescheduled after an auditor’s sick leave',
+  async (t) => {
+    const {deps, chief, auditors} = await yearToSchedule(t, {items: 9, auditors: 3})
+    const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
+    const page = await house().holding(chief.cookie, desktopScreen)
+    await page.goto(chief.client.url + schedule2571Path)
+    await follow(page, 'ให้ระบบเสนอตาราง')
+    await page.getByText('ข้อเสนอสำหรับ 9 งาน').waitFor()
+    t.deepEqual(await slots(), [])
+    await page.getByRole('checkbox', {name: 'ลูกหนี้เงินยืม'}).uncheck()
+    await page.locator('.gantt-unticked').first().waitFor()
+    await press(page, 'ใช้ข้อเสนอที่เลือก')
+    await page.getByText('ตามข้อเสนอลงในปฏิทินแล้ว 8 งาน').waitFor()
+    t.regex(await page.locator('#unplaced li').innerText(), /ลูกหนี้เงินยืม/)
+    const before = await slots()
 
-  deps.clock.today = () => '2027-11-10'
-  // Marks the earlier engagements as started, because their days before the sick leave would otherwise count as unused.
-  const begun = before.flatMap(({engagementId, fromDay}) => (fromDay < '2027-11-10' ? engagementId : []))
-  await deps.db.updateTable('engagement').set({startedOn: '2027-10-01'}).where('id', 'in', begun).execute()
-  await page.getByText('เพิ่มเติม').click()
-  await follow(page, 'บันทึกวันลาหรืองานอื่น')
-  await page.locator('[name=officialId]').selectOption(auditors[0] ?? '')
-  await page.getByLabel('ลาป่วย').check()
-  await page.locator('[name=fromDay]').fill('10/11/2570')
-  await page.locator('[name=toDay]').fill('19/11/2570')
-  await press(page, 'บันทึก')
-  await follow(page, 'เสนอตารางใหม่ตั้งแต่ 10 พ.ย. 2570')
-  await page.getByText('ไม่อยู่ปฏิบัติงานตั้งแต่ 10 พ.ย. 2570').waitFor()
-  t.deepEqual(await faultsOn(page), [])
-  await press(page, 'ใช้ข้อเสนอที่เลือก')
-  await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
-  t.is(await page.locator('#mend').count(), 0)
-  const changed = (await slots()).filter(({version}) => version > 1)
-  t.like(changed, [{officialId: auditors[0], fromDay: '2027-11-01', toDay: '2027-11-09', personDays: 7}])
-  // The other slots keep their dates, although a new slot may have been merged into one of them.
-  const after = await slots()
-  const isKept = (old: (typeof before)[number]) =>
-    after.some(
-      ({engagementId, officialId, fromDay, toDay}) =>
-        engagementId === old.engagementId &&
-        officialId === old.officialId &&
-        fromDay <= old.fromDay &&
-        toDay >= old.toDay,
-    )
-  t.is(before.filter(isKept).length, before.length - 1)
-  t.deepEqual(await sheetsOf(page), ['29.7 × 21.0'])
-  await follow(page, 'ตามหน่วยรับตรวจ')
-  await page.getByRole('group', {name: 'สำนักงานคลังจังหวัดมุกดาหาร'}).waitFor()
-  await follow(page, 'ตามผู้ตรวจสอบ')
-  await follow(page, 'รายเดือน')
-  await page.getByText('พฤศจิกายน 2570').waitFor()
-  t.deepEqual(await faultsOn(page), [])
-})
+    deps.clock.today = () => '2027-11-10'
+    // Marks the earlier engagements as started, because their days before the sick leave would otherwise count as unused.
+    const begun = before.flatMap(({engagementId, fromDay}) => (fromDay < '2027-11-10' ? engagementId : []))
+    await deps.db.updateTable('engagement').set({startedOn: '2027-10-01'}).where('id', 'in', begun).execute()
+    await page.getByText('เพิ่มเติม').click()
+    await follow(page, 'บันทึกวันลาหรืองานอื่น')
+    await page.locator('[name=officialId]').selectOption(auditors[0] ?? '')
+    await page.getByLabel('ลาป่วย').check()
+    await page.locator('[name=fromDay]').fill('10/11/2570')
+    await page.locator('[name=toDay]').fill('19/11/2570')
+    await press(page, 'บันทึก')
+    await follow(page, 'เสนอตารางใหม่ตั้งแต่ 10 พ.ย. 2570')
+    await page.getByText('ไม่อยู่ปฏิบัติงานตั้งแต่ 10 พ.ย. 2570').waitFor()
+    t.deepEqual(await faultsOn(page), [])
+    await press(page, 'ใช้ข้อเสนอที่เลือก')
+    await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
+    t.is(await page.locator('#mend').count(), 0)
+    const changed = (await slots()).filter(({version}) => version > 1)
+    t.like(changed, [{officialId: auditors[0], fromDay: '2027-11-01', toDay: '2027-11-09', personDays: 7}])
+    // The other slots keep their dates, although a new slot may have been merged into one of them.
+    const after = await slots()
+    const isKept = (old: (typeof before)[number]) =>
+      after.some(
+        ({engagementId, officialId, fromDay, toDay}) =>
+          engagementId === old.engagementId &&
+          officialId === old.officialId &&
+          fromDay <= old.fromDay &&
+          toDay >= old.toDay,
+      )
+    t.is(before.filter(isKept).length, before.length - 1)
+    t.deepEqual(await sheetsOf(page), ['29.7 × 21.0'])
+    await follow(page, 'ตามหน่วยรับตรวจ')
+    await page.getByRole('group', {name: 'สำนักงานคลังจังหวัดมุกดาหาร'}).waitFor()
+    await follow(page, 'ตามผู้ตรวจสอบ')
+    await follow(page, 'รายเดือน')
+    await page.getByText('พฤศจิกายน 2570').waitFor()
+    t.deepEqual(await faultsOn(page), [])
+  },
+)
 
 /**
  * Opens the Gantt chart of November 2570, in which the chief auditor has one slot from Monday the 1st to Friday the
@@ -162,42 +174,48 @@ test.serial('Gantt bars can be moved, resized and added by keyboard, and a chang
   t.deepEqual(await slotsAfter('Added to the schedule'), ['other 02-05:4', 'head 09-15:5'])
 })
 
-test.serial('a scheduling conflict is shown beside the Gantt bar, and a warning can be overridden there with a reason', async (t) => {
-  const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
-  const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
-  await postAccepted(t, chief, '/audit/schedule/leaves', leave)
-  await place(head, {fromDay: '22/11/2570', toDay: '26/11/2570', personDays: '5'})
-  await drag(head, 3.5, 24.5)
-  await panel.getByText('22 พ.ย. 2570').waitFor()
-  t.is(await panel.getByRole('button', {name: 'บันทึก'}).count(), 0, 'no reason allows one audit twice on a day')
-  await type('Escape', 'Shift+ArrowRight', 'Enter')
-  await panel.getByLabel('ไม่อยู่ปฏิบัติงาน').waitFor()
-  const preview = (await page.locator('.gantt-preview').boundingBox())!
-  const box = (await panel.boundingBox())!
-  const bar = (await page.locator('.gantt-moving').boundingBox())!
-  t.true(Math.abs(preview.x - bar.x - (bar.width * 7) / 5) < 3 && Math.abs(preview.y - bar.y) < 3, 'a week later')
-  t.true(Math.abs(box.x - preview.x) < 2 && Math.abs(box.y - preview.y - preview.height) < 10, 'under the preview')
-  await type('Space')
-  await panel.getByRole('button', {name: 'บันทึก'}).click()
-  await panel.locator('#f-reason-error').waitFor()
-  await page.keyboard.insertText('อบรมเฉพาะช่วงเช้า')
-  await type('Tab', 'Enter')
-  t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5', 'head 22-26:5'])
-  t.is(page.url(), month)
-})
+test.serial(
+  'a scheduling conflict is shown beside the Gantt bar, and a warning can be overridden there with a reason',
+  async (t) => {
+    const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
+    const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
+    await postAccepted(t, chief, '/audit/schedule/leaves', leave)
+    await place(head, {fromDay: '22/11/2570', toDay: '26/11/2570', personDays: '5'})
+    await drag(head, 3.5, 24.5)
+    await panel.getByText('22 พ.ย. 2570').waitFor()
+    t.is(await panel.getByRole('button', {name: 'บันทึก'}).count(), 0, 'no reason allows one audit twice on a day')
+    await type('Escape', 'Shift+ArrowRight', 'Enter')
+    await panel.getByLabel('ไม่อยู่ปฏิบัติงาน').waitFor()
+    const preview = (await page.locator('.gantt-preview').boundingBox())!
+    const box = (await panel.boundingBox())!
+    const bar = (await page.locator('.gantt-moving').boundingBox())!
+    t.true(Math.abs(preview.x - bar.x - (bar.width * 7) / 5) < 3 && Math.abs(preview.y - bar.y) < 3, 'a week later')
+    t.true(Math.abs(box.x - preview.x) < 2 && Math.abs(box.y - preview.y - preview.height) < 10, 'under the preview')
+    await type('Space')
+    await panel.getByRole('button', {name: 'บันทึก'}).click()
+    await panel.locator('#f-reason-error').waitFor()
+    await page.keyboard.insertText('อบรมเฉพาะช่วงเช้า')
+    await type('Tab', 'Enter')
+    t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5', 'head 22-26:5'])
+    t.is(page.url(), month)
+  },
+)
 
-test.serial('moving a past slot of an audit with a final report requires a confirmation that shows the old dates', async (t) => {
-  const {deps, page, panel, head, drag, slotsAfter} = await chartOfNovember(t)
-  deps.clock.today = () => '2027-11-29'
-  await deps.db.updateTable('engagement').set({state: 'final-report'}).execute()
-  await page.reload()
-  await drag(head, 3.5, 10.5)
-  await panel.getByText('ช่วงเวลานี้ผ่านไปแล้ว').waitFor()
-  t.regex(await panel.innerText(), /1.5\sพ\.ย\.\s2570 → 8.12\sพ\.ย\.\s2570/)
-  t.like(await deps.db.selectFrom('engagementSlot').selectAll().execute(), [{fromDay: '2027-11-01'}])
-  await panel.getByRole('button', {name: 'บันทึก'}).click()
-  t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5'])
-})
+test.serial(
+  'moving a past slot of an audit with a final report requires a confirmation that shows the old dates',
+  async (t) => {
+    const {deps, page, panel, head, drag, slotsAfter} = await chartOfNovember(t)
+    deps.clock.today = () => '2027-11-29'
+    await deps.db.updateTable('engagement').set({state: 'final-report'}).execute()
+    await page.reload()
+    await drag(head, 3.5, 10.5)
+    await panel.getByText('ช่วงเวลานี้ผ่านไปแล้ว').waitFor()
+    t.regex(await panel.innerText(), /1.5\sพ\.ย\.\s2570 → 8.12\sพ\.ย\.\s2570/)
+    t.like(await deps.db.selectFrom('engagementSlot').selectAll().execute(), [{fromDay: '2027-11-01'}])
+    await panel.getByRole('button', {name: 'บันทึก'}).click()
+    t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5'])
+  },
+)
 
 test.serial('moving a slot that another user has changed shows a conflict error beside its Gantt bar', async (t) => {
   const {deps, panel, head, drag} = await chartOfNovember(t)
@@ -232,7 +250,12 @@ test.serial('the scheduling form finds the first period in which the whole team 
 
 test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
   const {chief} = await yearToSchedule(t, {items: 60, auditors: 12})
-  await postAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)))
+  await postAccepted(
+    t,
+    chief,
+    scheduleProposal2571Path,
+    acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)),
+  )
   const page = await house().holding(chief.cookie)
   for (const view of ['', '&by=agency']) {
     await page.goto(chief.client.url + schedule2571Path + view)

@@ -1,32 +1,35 @@
 import test from 'ava'
-import {textboxByLabel, openPersonnelFile} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openPersonnelFile, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
 for (const width of [1366, 375])
-  test.serial(`at ${width} pixels, two users edit different sections of one personnel file, and both changes are kept`, async (t) => {
-    const viewport = {width, height: 768}
-    const first = await house().as('hr-head', {viewport})
-    const second = await house().as('hr-officer', {viewport})
-    await openPersonnelFile(first, 'สุวรรณสาคง')
-    await second.goto(first.url())
-    await first.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
-    await second.getByRole('link', {name: 'แก้ไขข้อมูลส่วนบุคคล'}).click()
-    const day = width === 375 ? 11 : 12
-    const [, month, year] = (await textboxByLabel(first, 'วันเกิด').inputValue()).split('/')
-    await textboxByLabel(first, 'วันเกิด').fill(`${day}/${month}/${year}`)
-    await textboxByLabel(second, 'โทรศัพท์').fill(`042-600-0${day}`)
-    for (const page of [first, second]) {
-      await textboxByLabel(page, 'เหตุผล').fill('ตามเอกสาร')
-      await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
-      await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
-    }
-    const file = await second.locator('main').innerText()
-    t.true(file.includes(`042-600-0${day}`))
-    t.regex(file, new RegExp(`วันเกิด\\s+${day} `))
-    t.true(await second.evaluate('document.documentElement.scrollWidth <= innerWidth'))
-  })
+  test.serial(
+    `at ${width} pixels, two users edit different sections of one personnel file, and both changes are kept`,
+    async (t) => {
+      const viewport = {width, height: 768}
+      const first = await house().as('hr-head', {viewport})
+      const second = await house().as('hr-officer', {viewport})
+      await openPersonnelFile(first, 'สุวรรณสาคง')
+      await second.goto(first.url())
+      await first.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
+      await second.getByRole('link', {name: 'แก้ไขข้อมูลส่วนบุคคล'}).click()
+      const day = width === 375 ? 11 : 12
+      const [, month, year] = (await textboxByLabel(first, 'วันเกิด').inputValue()).split('/')
+      await textboxByLabel(first, 'วันเกิด').fill(`${day}/${month}/${year}`)
+      await textboxByLabel(second, 'โทรศัพท์').fill(`042-600-0${day}`)
+      for (const page of [first, second]) {
+        await textboxByLabel(page, 'เหตุผล').fill('ตามเอกสาร')
+        await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
+        await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
+      }
+      const file = await second.locator('main').innerText()
+      t.true(file.includes(`042-600-0${day}`))
+      t.regex(file, new RegExp(`วันเกิด\\s+${day} `))
+      t.true(await second.evaluate('document.documentElement.scrollWidth <= innerWidth'))
+    },
+  )
 
 test.serial('fields appear only when they apply, without scripts too', async (t) => {
   const page = await house().as('hr-head', {javaScriptEnabled: false})

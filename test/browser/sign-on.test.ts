@@ -5,8 +5,8 @@ import {fakeNationalId} from '../support/personnel/personnel-file.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {withProvider} from '../support/services/provider.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {clickMenuEntry} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {clickMenuEntry} from './user-actions.ts'
 
 const house = setUpBrowserApp({
   demo: false,

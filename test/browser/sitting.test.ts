@@ -7,9 +7,9 @@ import {buildPdfUpload} from '../support/formats/pdf.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {mainHeading} from './deeds.ts'
-import {phoneScreen} from './soundness.ts'
+import {phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {mainHeading} from './user-actions.ts'
 
 const house = setUpBrowserApp({
   async seed(deps) {
@@ -29,7 +29,12 @@ async function committee(t: Parameters<typeof serve>[0], kind: string, name: str
     .executeTakeFirstOrThrow()
   const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
   const chair = await person(deps, {name: 'นายสมชาย ใจดี'})
-  await seatTestMember(deps, await serve(t, deps), {committeeId, unitId, name: 'นายสมชาย ใจดี', capacity: 'chair'}, chair)
+  await seatTestMember(
+    deps,
+    await serve(t, deps),
+    {committeeId, unitId, name: 'นายสมชาย ใจดี', capacity: 'chair'},
+    chair,
+  )
   for (const each of names) await insertTestMember(deps, committeeId, {name: `นาย${each} ยินดี`})
   const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId})
   return {committeeId, page: await holding(cookie), member: await holding(chair.cookie, phoneScreen)}
@@ -150,27 +155,30 @@ test.serial(
   },
 )
 
-test.serial('during a ก.ธ.จ. meeting, the projector view and a member’s phone show the item that the secretary has open', async (t) => {
-  const {page, member, committeeId} = await committee(t, 'good-governance', 'ก.ธ.จ.มุกดาหาร')
-  const road: Item = {part: 4, title: 'ข้อเสนอแนะจากการสอดส่องโครงการถนนบ้านคำป่าหลาย', vote: 'show', hasFile: true}
-  const plan: Item = {part: 4, title: 'แผนการสอดส่องครึ่งปีหลัง', vote: 'assent'}
-  await begin(page, committeeId, 'มห 0017/ว 92', [road, plan])
-  const [screen] = await Promise.all([page.context().waitForEvent('page'), follow(page, 'เปิดหน้าจอฉาย')])
-  await screen.getByText(`เห็นชอบ${road.title}`).waitFor()
-  await member.goto('/')
-  await member.locator('.queue a').first().click()
-  await mainHeading(member, road.title).waitFor()
+test.serial(
+  'during a ก.ธ.จ. meeting, the projector view and a member’s phone show the item that the secretary has open',
+  async (t) => {
+    const {page, member, committeeId} = await committee(t, 'good-governance', 'ก.ธ.จ.มุกดาหาร')
+    const road: Item = {part: 4, title: 'ข้อเสนอแนะจากการสอดส่องโครงการถนนบ้านคำป่าหลาย', vote: 'show', hasFile: true}
+    const plan: Item = {part: 4, title: 'แผนการสอดส่องครึ่งปีหลัง', vote: 'assent'}
+    await begin(page, committeeId, 'มห 0017/ว 92', [road, plan])
+    const [screen] = await Promise.all([page.context().waitForEvent('page'), follow(page, 'เปิดหน้าจอฉาย')])
+    await screen.getByText(`เห็นชอบ${road.title}`).waitFor()
+    await member.goto('/')
+    await member.locator('.queue a').first().click()
+    await mainHeading(member, road.title).waitFor()
 
-  await decide(page, road)
-  await screen.getByRole('heading', {name: `4.2 ${plan.title}`}).waitFor()
-  t.regex(await screen.locator('.projector-result').innerText(), /4\.1.*7.*1.*ผ่าน/s)
-  t.is(await screen.locator('a, button, nav, form').count(), 0)
-  t.deepEqual(await findAxeViolations(screen), [])
-  await member.locator('#now').getByRole('link', {name: plan.title}).click()
-  await mainHeading(member, plan.title).waitFor()
-  t.deepEqual(await findHorizontalOverflow(member), [])
+    await decide(page, road)
+    await screen.getByRole('heading', {name: `4.2 ${plan.title}`}).waitFor()
+    t.regex(await screen.locator('.projector-result').innerText(), /4\.1.*7.*1.*ผ่าน/s)
+    t.is(await screen.locator('a, button, nav, form').count(), 0)
+    t.deepEqual(await findAxeViolations(screen), [])
+    await member.locator('#now').getByRole('link', {name: plan.title}).click()
+    await mainHeading(member, plan.title).waitFor()
+    t.deepEqual(await findHorizontalOverflow(member), [])
 
-  await decide(page, plan)
-  await endWithMinutes(page)
-  await screen.getByText('ประชุมแล้ว').waitFor()
-})
+    await decide(page, plan)
+    await endWithMinutes(page)
+    await screen.getByText('ประชุมแล้ว').waitFor()
+  },
+)

@@ -7,7 +7,7 @@ import type {Staff} from '../support/audit/audit-office.ts'
 import {setUpApprovedPlan} from '../support/audit/engagements.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {desktopScreen, phoneScreen} from './soundness.ts'
+import {desktopScreen, phoneScreen} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, setFieldValue} from './typing.ts'
 
@@ -167,17 +167,20 @@ test.serial(
   },
 )
 
-test.serial('a small audit takes 15 forms when the governor and the agency’s head have no accounts and sign on paper', async (t) => {
-  const audit = await untilTheDraft(t)
-  const {office, chief, next} = audit
-  await office.deps.db.deleteFrom('roleGrant').where('role', '=', 'governor').execute()
-  await send(await next(chief), {...response, doneOn: '16/11/2570', signer: 'นางคลัง จังหวัด'}, scan)
-  await send(await next(chief), report)
-  await pressMain(await pressMain(chief, audit.path))
-  await send(chief, {signedOn: '17/11/2570', outcome: 'order', signerName: 'นายปกครอง เมืองมุก'}, scan)
-  await send(await next(chief), {letter: 'มห 0017.6/3'})
-  audit.on('2027-12-20')
-  await send(await next(chief), verdicts, scan)
-  await assertClosed(t, audit)
-  t.is(audit.posts.length, 15)
-})
+test.serial(
+  'a small audit takes 15 forms when the governor and the agency’s head have no accounts and sign on paper',
+  async (t) => {
+    const audit = await untilTheDraft(t)
+    const {office, chief, next} = audit
+    await office.deps.db.deleteFrom('roleGrant').where('role', '=', 'governor').execute()
+    await send(await next(chief), {...response, doneOn: '16/11/2570', signer: 'นางคลัง จังหวัด'}, scan)
+    await send(await next(chief), report)
+    await pressMain(await pressMain(chief, audit.path))
+    await send(chief, {signedOn: '17/11/2570', outcome: 'order', signerName: 'นายปกครอง เมืองมุก'}, scan)
+    await send(await next(chief), {letter: 'มห 0017.6/3'})
+    audit.on('2027-12-20')
+    await send(await next(chief), verdicts, scan)
+    await assertClosed(t, audit)
+    t.is(audit.posts.length, 15)
+  },
+)

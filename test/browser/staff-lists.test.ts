@@ -1,8 +1,8 @@
 import test from 'ava'
 import {buildTestPdf} from '../support/formats/pdf.ts'
-import {textboxByLabel, clickMenuEntry, mainHeading, openPersonnelFile, openTab, pictureSize} from './deeds.ts'
-import {findPageProblems} from './soundness.ts'
+import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {clickMenuEntry, mainHeading, openPersonnelFile, openTab, pictureSize, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
@@ -33,7 +33,11 @@ test.serial('several documents can be attached to a personnel file at once and v
   await openPersonnelFile(page, 'เชื้อราชดี')
   await openTab(page, 'documents')
   await page.locator('#documents .upload > summary').click()
-  const pdf = async (name: string) => ({name: `${name}.pdf`, mimeType: 'application/pdf', buffer: await buildTestPdf([name])})
+  const pdf = async (name: string) => ({
+    name: `${name}.pdf`,
+    mimeType: 'application/pdf',
+    buffer: await buildTestPdf([name]),
+  })
   await page.locator('#f-document').setInputFiles([await pdf('ปริญญาบัตร'), await pdf('ใบแสดงผล')])
   await page.locator('#f-kind').selectOption('degree', {force: true})
   await page.getByRole('button', {name: 'แนบเอกสาร'}).click()
@@ -48,18 +52,21 @@ test.serial('several documents can be attached to a personnel file at once and v
   t.deepEqual(await findPageProblems(page, 'th'), [])
 })
 
-test.serial('a bar of the staff statistics opens its list of officials, which can be saved under a name with an extra column', async (t) => {
-  const page = await house().as('hr-officer')
-  await page.goto('/')
-  await clickMenuEntry(page, '/personnel/officials')
-  await page.getByRole('link', {name: 'สถิติบุคลากร'}).click()
-  await page.getByRole('link', {name: '55–59 ปี'}).click()
-  await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
-  await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
-  await textboxByLabel(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
-  await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
-  await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
-  t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)
-  const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
-  t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))
-})
+test.serial(
+  'a bar of the staff statistics opens its list of officials, which can be saved under a name with an extra column',
+  async (t) => {
+    const page = await house().as('hr-officer')
+    await page.goto('/')
+    await clickMenuEntry(page, '/personnel/officials')
+    await page.getByRole('link', {name: 'สถิติบุคลากร'}).click()
+    await page.getByRole('link', {name: '55–59 ปี'}).click()
+    await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
+    await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
+    await textboxByLabel(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
+    await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
+    await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
+    t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)
+    const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
+    t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))
+  },
+)

@@ -7,7 +7,7 @@ import {createApp} from '#app/app.ts'
 import type {Deps} from '#core'
 import {exampleProvince, type Seed, seeded} from '../support/example.ts'
 import {getSharedBrowser} from './browser.ts'
-import {collectBrowserErrors} from './complaints.ts'
+import {collectBrowserErrors} from './browser-errors.ts'
 
 const patience = 20_000
 /**

@@ -2,8 +2,8 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
-import {openActionsMenu} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openActionsMenu} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: seedProvince})
 const viewport = {width: 375, height: 700}
@@ -39,34 +39,37 @@ async function sent(title: string) {
   return {villager, head}
 }
 
-test.serial('a villager petitions the centre online, gets a letter, reads the result and rates it as helpful', async (t) => {
-  const {villager, head} = await sent('ฝายแตก')
-  await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
-  await head.check('[name=named][value=nobody]')
-  t.deepEqual([...(await findAxeViolations(head)), ...(await findHorizontalOverflow(head))], [])
-  await press(head, 'บันทึกการคัดกรอง')
-  await go(head, 'แจ้งผู้ร้อง')
-  await head.getByRole('radio', {name: 'หนังสือ'}).check()
-  await press(head, 'บันทึกการแจ้ง')
-  await go(head, 'พิมพ์ฉบับที่มีชื่อและที่อยู่')
-  await press(head, 'เปิดดูและพิมพ์')
-  t.regex(await head.locator('header.letter').innerText(), /นางบัวลา[\s\S]*12 หมู่ 3/)
-  await head.goto(head.url().replace(/\/telling\/.*/, ''))
-  await openActionsMenu(head)
-  await go(head, 'ยุติเรื่อง')
-  await head.getByRole('radio', {name: 'แก้ไขแล้ว'}).check()
-  await head.getByLabel('ผลและเหตุผล').fill('ซ่อมฝายเสร็จแล้ว')
-  await press(head, 'ยุติเรื่อง')
-  await head.getByText('ยุติเรื่องแล้ว').waitFor()
-  await villager.reload()
-  t.regex(await villager.locator('main').innerText(), /แก้ไขแล้ว[\s\S]*ซ่อมฝายเสร็จแล้ว/)
-  t.deepEqual(await findHorizontalOverflow(villager), [])
-  await villager.getByRole('radio', {name: 'ช่วยได้', exact: true}).check()
-  await press(villager, 'ส่งคำตอบ')
-  await villager.getByText('ขอบคุณสำหรับความคิดเห็นของท่าน').waitFor()
-  await head.reload()
-  t.regex(await head.locator('#told').innerText(), /ช่วยได้/)
-})
+test.serial(
+  'a villager petitions the centre online, gets a letter, reads the result and rates it as helpful',
+  async (t) => {
+    const {villager, head} = await sent('ฝายแตก')
+    await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
+    await head.check('[name=named][value=nobody]')
+    t.deepEqual([...(await findAxeViolations(head)), ...(await findHorizontalOverflow(head))], [])
+    await press(head, 'บันทึกการคัดกรอง')
+    await go(head, 'แจ้งผู้ร้อง')
+    await head.getByRole('radio', {name: 'หนังสือ'}).check()
+    await press(head, 'บันทึกการแจ้ง')
+    await go(head, 'พิมพ์ฉบับที่มีชื่อและที่อยู่')
+    await press(head, 'เปิดดูและพิมพ์')
+    t.regex(await head.locator('header.letter').innerText(), /นางบัวลา[\s\S]*12 หมู่ 3/)
+    await head.goto(head.url().replace(/\/telling\/.*/, ''))
+    await openActionsMenu(head)
+    await go(head, 'ยุติเรื่อง')
+    await head.getByRole('radio', {name: 'แก้ไขแล้ว'}).check()
+    await head.getByLabel('ผลและเหตุผล').fill('ซ่อมฝายเสร็จแล้ว')
+    await press(head, 'ยุติเรื่อง')
+    await head.getByText('ยุติเรื่องแล้ว').waitFor()
+    await villager.reload()
+    t.regex(await villager.locator('main').innerText(), /แก้ไขแล้ว[\s\S]*ซ่อมฝายเสร็จแล้ว/)
+    t.deepEqual(await findHorizontalOverflow(villager), [])
+    await villager.getByRole('radio', {name: 'ช่วยได้', exact: true}).check()
+    await press(villager, 'ส่งคำตอบ')
+    await villager.getByText('ขอบคุณสำหรับความคิดเห็นของท่าน').waitFor()
+    await head.reload()
+    t.regex(await head.locator('#told').innerText(), /ช่วยได้/)
+  },
+)
 
 test.serial('after the centre hands an accusation over to HR, the centre can no longer see its content', async (t) => {
   const {villager, head} = await sent('ปลัดเรียกเงิน')

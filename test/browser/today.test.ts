@@ -53,21 +53,24 @@ const firstScreens = [
 ]
 
 for (const {account, shortcuts, rows, entry} of firstScreens)
-  test.serial(`without scrolling, the Today page of ${account} shows the shortcuts, the urgent work and the role's menu entry`, async (t) => {
-    const page = await house().as(account, {viewport})
-    await page.goto('/')
-    t.deepEqual(await onFirstScreen(page, '.today-shortcuts a'), shortcuts)
-    const shown = await onFirstScreen(page, '#queue > .queue > li')
-    t.deepEqual(
-      rows.filter((row) => !shown.some((text) => row.test(text))),
-      [],
-    )
-    t.is((await onFirstScreen(page, `.rail-link[href="${entry}"]`)).length, 1)
-    t.notRegex(await page.locator('main').innerText(), /ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ|(?<!\d)1 รายการ/)
-    await page.setViewportSize({width: 375, height: 740})
-    t.true((await onFirstScreen(page, '#queue > .queue > li')).length >= 2)
-    t.true(await page.locator('html').evaluate((root) => root.scrollWidth <= root.clientWidth))
-  })
+  test.serial(
+    `without scrolling, the Today page of ${account} shows the shortcuts, the urgent work and the role's menu entry`,
+    async (t) => {
+      const page = await house().as(account, {viewport})
+      await page.goto('/')
+      t.deepEqual(await onFirstScreen(page, '.today-shortcuts a'), shortcuts)
+      const shown = await onFirstScreen(page, '#queue > .queue > li')
+      t.deepEqual(
+        rows.filter((row) => !shown.some((text) => row.test(text))),
+        [],
+      )
+      t.is((await onFirstScreen(page, `.rail-link[href="${entry}"]`)).length, 1)
+      t.notRegex(await page.locator('main').innerText(), /ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ|(?<!\d)1 รายการ/)
+      await page.setViewportSize({width: 375, height: 740})
+      t.true((await onFirstScreen(page, '#queue > .queue > li')).length >= 2)
+      t.true(await page.locator('html').evaluate((root) => root.scrollWidth <= root.clientWidth))
+    },
+  )
 
 test.serial('the response form that an auditee opens from Today shows the finding’s title', async (t) => {
   const page = await house().as('unit-contact', {viewport})

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {textboxByLabel} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {textboxByLabel} from './user-actions.ts'
 
 let cookie = ''
 const house = setUpBrowserApp({

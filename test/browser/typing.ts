@@ -19,7 +19,12 @@ export async function followLinkTo(page: Page, ending: string): Promise<void> {
  * Fills in the page's form by field name, submits it, and waits for the URL to change. `file` names a dummy PDF to
  * attach, and `button` selects a submit button by its text.
  */
-export async function fillAndSubmit(page: Page, typed: Record<string, string>, file?: string, button = ''): Promise<void> {
+export async function fillAndSubmit(
+  page: Page,
+  typed: Record<string, string>,
+  file?: string,
+  button = '',
+): Promise<void> {
   const form = main(page).locator('form.form')
   for (const [name, value] of Object.entries(typed)) await setFieldValue(page, form.locator(`[name="${name}"]`), value)
   const labels = Buffer.from(`%PDF-1.4\n% ${file}\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF`)

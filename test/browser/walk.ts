@@ -1,7 +1,7 @@
 // Crawls every page that can be reached by following links from the home page.
 import type {APIRequestContext} from 'playwright-core'
 import type {Deps} from '#core'
-import {listPortals, buildPublicRouter, loadPortalRoutes, loadModuleRoutes} from '#web'
+import {buildPublicRouter, listPortals, loadModuleRoutes, loadPortalRoutes} from '#web'
 import {unescapeTemplateHtml} from '../support/html.ts'
 
 /** A crawled page. `pattern` is the matching route, with `?` appended if the URL has a query string. */

@@ -2,8 +2,8 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 import {findAxeViolations} from './checks.ts'
-import {textboxByLabel, openActionsMenu, xlsxMimeType} from './deeds.ts'
 import {setUpBrowserApp} from './support.ts'
+import {openActionsMenu, textboxByLabel, xlsxMimeType} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 const withoutScripts = {javaScriptEnabled: false}
@@ -42,7 +42,9 @@ test.serial('without JavaScript a user can sign in, search, filter and correct a
 test.serial('without JavaScript a workbook can be uploaded, previewed and imported', async (t) => {
   const {as, deps} = house()
   const page = await as('hr-officer', withoutScripts)
-  const buffer = Buffer.from(await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 'ตามวุฒิ'})]))
+  const buffer = Buffer.from(
+    await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 'ตามวุฒิ'})]),
+  )
   await page.goto('/personnel/imports')
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: xlsxMimeType, buffer})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()

@@ -31,7 +31,8 @@ function send(user: CrawlUser, path: string, headers: Record<string, string>, bo
   })
 }
 
-export const sendGet = (user: CrawlUser, path: string, accept = htmlMimeType): Promise<HttpResponse> => send(user, path, {accept})
+export const sendGet = (user: CrawlUser, path: string, accept = htmlMimeType): Promise<HttpResponse> =>
+  send(user, path, {accept})
 
 export async function sendPost(user: CrawlUser, form: ParsedForm, accept = htmlMimeType): Promise<HttpResponse> {
   const data = form.multipart ? new FormData() : new URLSearchParams()
@@ -50,4 +51,5 @@ export function withCookies(user: CrawlUser, {headers}: HttpResponse): CrawlUser
   return {...user, cookie: [...cookies, user.cookie].filter(Boolean).join('; ')}
 }
 
-export const isHtmlResponse = ({headers}: HttpResponse): boolean => headers['content-type']?.startsWith(htmlMimeType) === true
+export const isHtmlResponse = ({headers}: HttpResponse): boolean =>
+  headers['content-type']?.startsWith(htmlMimeType) === true

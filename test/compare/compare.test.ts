@@ -1,6 +1,6 @@
 import {deflateRawSync} from 'node:zlib'
 import test from 'ava'
-import {diffRecordings, diffLines, formatDiffReport} from './diff.ts'
+import {diffLines, diffRecordings, formatDiffReport} from './diff.ts'
 import {parseHtmlForms, parseHtmlLinks} from './html.ts'
 import {collectShortCodePrefixes, normaliseResponse} from './normalise.ts'
 import type {Recording} from './recorder.ts'

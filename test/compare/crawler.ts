@@ -1,9 +1,9 @@
 // Discovers and records GET URLs. Requests are sent one at a time, because reading adds events to the audit trail and
 // their order is compared.
-import {type HttpResponse, sendGet, isHtmlResponse, jsonMimeType, type CrawlUser} from './client.ts'
+import {type CrawlUser, type HttpResponse, isHtmlResponse, jsonMimeType, sendGet} from './client.ts'
 import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from './html.ts'
 import type {Recorder} from './recorder.ts'
-import {routeToRegexSource, routeMatcher, toUrlShape} from './routes.ts'
+import {routeMatcher, routeToRegexSource, toUrlShape} from './routes.ts'
 
 type Visit = {user: CrawlUser; address: string}
 export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}

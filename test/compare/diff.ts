@@ -1,5 +1,5 @@
 import {inflateRawSync} from 'node:zlib'
-import {collectShortCodePrefixes, normaliseResponse, isEqualIgnoringIds} from './normalise.ts'
+import {collectShortCodePrefixes, isEqualIgnoringIds, normaliseResponse} from './normalise.ts'
 import type {RecordedResponse, Recording} from './recorder.ts'
 
 /** A group of responses of one route that all have the same diff. */
@@ -61,7 +61,10 @@ export function diffRecordings(before: Recording, after: Recording): RouteDiffer
     const oldText = inflateRawSync(old.packed)
     const newText = inflateRawSync(now.packed)
     if (isEqualIgnoringIds(oldText, newText)) return []
-    return diffLines(normaliseResponse(oldText.toString(), startsBefore), normaliseResponse(newText.toString(), startsAfter))
+    return diffLines(
+      normaliseResponse(oldText.toString(), startsBefore),
+      normaliseResponse(newText.toString(), startsAfter),
+    )
   }
 
   const found = new Map<string, RouteDifference>()

@@ -1,9 +1,9 @@
 // Submits every form that the crawler found: first empty, then with its prefilled values.
-import {sendGet, jsonMimeType, sendPost, withCookies} from './client.ts'
+import {jsonMimeType, sendGet, sendPost, withCookies} from './client.ts'
 import type {FoundForm} from './crawler.ts'
-import {waitUntilDemoIdle, type RunningDemo} from './demo.ts'
+import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {type ParsedForm, parseHtmlForms, resolveLocalLink} from './html.ts'
-import type {Recorder, RecordedRequest} from './recorder.ts'
+import type {RecordedRequest, Recorder} from './recorder.ts'
 import {routeMatcher} from './routes.ts'
 
 /** Matches the forms that are skipped, because they would sign a user out or revoke a user's roles. */

@@ -5,7 +5,13 @@
 export type ParsedField = {name: string; value: string; fixed: boolean}
 /** An input, select or button that the user can operate, with the values that it offers. */
 export type ParsedControl = {name: string; choices: string[]}
-export type ParsedForm = {method: string; action: string; multipart: boolean; fields: ParsedField[]; controls: ParsedControl[]}
+export type ParsedForm = {
+  method: string
+  action: string
+  multipart: boolean
+  fields: ParsedField[]
+  controls: ParsedControl[]
+}
 
 const entities: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
 
@@ -15,7 +21,9 @@ export const decodeHtmlEntities = (text: string): string =>
   )
 
 const attributesOf = (tag: string): Record<string, string | undefined> =>
-  Object.fromEntries([...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, decodeHtmlEntities(value)]))
+  Object.fromEntries(
+    [...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, decodeHtmlEntities(value)]),
+  )
 
 /** The path and query of a link on `page`; null if it leads to another site. */
 export function resolveLocalLink(link: string, page: string): string | null {

@@ -1,12 +1,12 @@
 // Records the HTTP responses of a running demo. Uses only URLs and form fields, so that it works whatever the structure
 // of the source code.
-import {sendGet, jsonMimeType, sendPost, type CrawlUser, withCookies} from './client.ts'
+import {type CrawlUser, jsonMimeType, sendGet, sendPost, withCookies} from './client.ts'
 import {Crawler} from './crawler.ts'
-import {waitUntilDemoIdle, type RunningDemo} from './demo.ts'
+import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {submitFoundForms} from './forms.ts'
 import {parseHtmlForms} from './html.ts'
 import {Recorder, type Recording} from './recorder.ts'
-import {type OpenApiPaths, listOpenApiRoutes} from './routes.ts'
+import {listOpenApiRoutes, type OpenApiPaths} from './routes.ts'
 
 const descriptionAddress = '/api/openapi.json'
 
@@ -19,7 +19,9 @@ export async function recordDemoResponses(demo: RunningDemo): Promise<Recording>
   if (!accounts[0]) throw new Error('The sign-in page offers no example account.')
   await waitUntilDemoIdle(demo)
 
-  const description: OpenApiPaths = JSON.parse((await sendGet(accounts[0], descriptionAddress, jsonMimeType)).body.toString())
+  const description: OpenApiPaths = JSON.parse(
+    (await sendGet(accounts[0], descriptionAddress, jsonMimeType)).body.toString(),
+  )
   const getRoutes = listOpenApiRoutes(description, 'GET')
   const postRoutes = listOpenApiRoutes(description, 'POST')
   const crawler = new Crawler(recorder, getRoutes)

@@ -1,7 +1,7 @@
 import {deflateRawSync} from 'node:zlib'
-import {formatResponse} from './answer-text.ts'
-import type {HttpResponse, CrawlUser} from './client.ts'
+import type {CrawlUser, HttpResponse} from './client.ts'
 import type {RunningDemo} from './demo.ts'
+import {formatResponse} from './response-text.ts'
 import {toUrlShape} from './routes.ts'
 
 /** One recorded response. `packed` is its text, deflated and not yet normalised. */

@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {isDisciplinaryOrderKind} from '#modules/personnel/order/order.ts'
 import type {TestAccountName} from '../support/addresses.ts'
-import {findSampleSource, documentRouteVariants} from './addresses.ts'
+import {documentRouteVariants, findSampleSource} from './addresses.ts'
 
 /** An HTTP request that may return a document. Candidates with the same `name` are alternatives for one sample. */
 export type SampleCandidate = {

@@ -1,7 +1,7 @@
 // Collects a sample of every kind of document: from the example province first, then from small offices.
 import assert from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {type SampleCandidate, findSampleCandidates} from './candidates.ts'
+import {findSampleCandidates, type SampleCandidate} from './candidates.ts'
 import {listDocumentKinds, listDocumentRoutes} from './kinds.ts'
 import {docketOffices} from './offices/dockets.ts'
 import {exampleDocumentCreators, openExampleOffice} from './offices/example.ts'
@@ -9,7 +9,7 @@ import {numberMemoranda} from './offices/memorandum-numbers.ts'
 import type {SampleOffice} from './offices/office.ts'
 import {openOrderSamplesOffice} from './offices/orders.ts'
 import {singleDocumentOffices} from './offices/others.ts'
-import {openSample, type DocumentSample} from './sample.ts'
+import {type DocumentSample, openSample} from './sample.ts'
 
 export type SampleCollection = {
   samples: DocumentSample[]
@@ -53,7 +53,10 @@ export async function collectSamples(): Promise<SampleCollection> {
 }
 
 /** Takes the first candidate that shows a document, but prefers an issued document to a template's draft. */
-async function bestSample(office: SampleOffice, candidates: readonly SampleCandidate[]): Promise<DocumentSample | null> {
+async function bestSample(
+  office: SampleOffice,
+  candidates: readonly SampleCandidate[],
+): Promise<DocumentSample | null> {
   let draft: DocumentSample | null = null
   for (const candidate of candidates) {
     const sample = await openSample(office, candidate)

@@ -1,7 +1,7 @@
 // Turns samples into files that can be read without the program.
 import {escapeSheetText} from '#services/documents/sheet-html.ts'
 import type {Client} from '../support/app.ts'
-import type {FilesByName} from './own-folder.ts'
+import type {FilesByName} from './output-folder.ts'
 import type {DocumentSample} from './sample.ts'
 import {documentToPlainText, extractDocumentHtml} from './text.ts'
 

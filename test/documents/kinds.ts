@@ -2,7 +2,7 @@
 // `order promote`.
 import type {Deps} from '#core'
 import {docketStepKinds} from '#modules/integrity/kinds.ts'
-import {disciplineKinds, datedKindsByAction, orderKinds} from '#modules/personnel/order/order.ts'
+import {datedKindsByAction, disciplineKinds, orderKinds} from '#modules/personnel/order/order.ts'
 import {loadApprovalKinds} from '#services/approvals/decision.ts'
 import {documentTemplates} from '#services/documents/template.ts'
 import {loadModuleRoutes} from '#web'

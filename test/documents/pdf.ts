@@ -6,12 +6,16 @@ import {join} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import {promisify} from 'node:util'
 import {installSubstituteFonts} from '#lib/pdf/convert-fonts.ts'
-import type {FilesByName} from './own-folder.ts'
+import type {FilesByName} from './output-folder.ts'
 
 const batchSize = 25
 
 /** Returns a PDF for each Word file. A file that LibreOffice does not convert is reported and left out. */
-export async function convertWordFilesToPdf(soffice: string, files: FilesByName, report: (problem: string) => void): Promise<FilesByName> {
+export async function convertWordFilesToPdf(
+  soffice: string,
+  files: FilesByName,
+  report: (problem: string) => void,
+): Promise<FilesByName> {
   const sources = [...files].filter(([name]) => name.endsWith('.docx'))
   const pdfs: FilesByName = new Map()
   const folder = await mkdtemp(join(tmpdir(), 'mukda-samples-'))

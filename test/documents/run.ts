@@ -4,7 +4,7 @@ import {mkdirSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import {findInstalledProgram} from '../support/installed.ts'
-import {type FilesByName, replaceGeneratedFiles} from './own-folder.ts'
+import {type FilesByName, replaceGeneratedFiles} from './output-folder.ts'
 
 const tell = (line: string) => void process.stderr.write(`${line}\n`)
 

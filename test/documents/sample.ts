@@ -1,6 +1,6 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
-import {parseSheet, buildOfficeWordFile, wordMediaType} from '#services/documents'
+import {buildOfficeWordFile, parseSheet, wordMediaType} from '#services/documents'
 import {documentTemplates} from '#services/documents/template.ts'
 import type {Client} from '../support/app.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'

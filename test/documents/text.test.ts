@@ -1,5 +1,11 @@
 import test from 'ava'
-import {findDottedLines, hasSignature, splitOfficialDocuments, documentToPlainText, findUnfilledPlaceholders} from './text.ts'
+import {
+  documentToPlainText,
+  findDottedLines,
+  findUnfilledPlaceholders,
+  hasSignature,
+  splitOfficialDocuments,
+} from './text.ts'
 
 const signature = '<div class="sign-line"><p>ลงชื่อ ..........</p><p>(นายเกรียง เมืองมั่น)</p></div>'
 const memo = '<header class="memo"><p>บันทึกข้อความ</p><p>ที่ ..........</p><p>เรื่อง ขออนุมัติ</p></header>'

@@ -3,7 +3,8 @@ import {readMessageAreas} from '#core/i18n/translator.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'
 
 /** The document within a print page, without the title that only screen readers announce. */
-export const extractDocumentHtml = (html: string): string => /<main.*<\/main>/s.exec(html)?.[0].replace(/<h1 .*?<\/h1>/s, '') ?? ''
+export const extractDocumentHtml = (html: string): string =>
+  /<main.*<\/main>/s.exec(html)?.[0].replace(/<h1 .*?<\/h1>/s, '') ?? ''
 
 /** Writes the item numbers into ordered lists, as a browser would display them. */
 const numbered = (html: string) =>

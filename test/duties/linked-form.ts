@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {parseHtmlForms} from '../compare/html.ts'
-import type {TestResponse, Client} from '../support/app.ts'
+import type {Client, TestResponse} from '../support/app.ts'
 
 type Typed = Record<string, string | string[]>
 

@@ -2,11 +2,11 @@
 import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
-import {runComplianceCheck, loadRules} from '#modules/compliance'
+import {loadRules, runComplianceCheck} from '#modules/compliance'
 import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
 import {assertOpensForm, createLinkedForm} from './linked-form.ts'
-import type {BreachRow, DeadlineRow, RuleTestRows, RuleScenario} from './row.ts'
+import type {BreachRow, DeadlineRow, RuleScenario, RuleTestRows} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
 

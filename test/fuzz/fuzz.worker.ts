@@ -8,7 +8,9 @@ import type {FuzzRunOptions, FuzzTarget} from './watch.ts'
 
 const run: FuzzRunOptions & {counts: Int32Array; folder: string} = workerData
 const {first, inputs = Infinity, until = Infinity, saveAs, counts, folder} = run
-const {target}: {target: FuzzTarget} = await import(URL.canParse(run.target) ? run.target : `./targets/${run.target}.ts`)
+const {target}: {target: FuzzTarget} = await import(
+  URL.canParse(run.target) ? run.target : `./targets/${run.target}.ts`
+)
 // Saves the compile cache now, because the thread is terminated from outside and would otherwise recompile its modules
 // on every run.
 flushCompileCache()

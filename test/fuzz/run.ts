@@ -1,6 +1,6 @@
 // The fuzzer's command line: `npm run fuzz -- <target> [minutes] [seed] [file]`.
 import {randomInt} from 'node:crypto'
-import {runFuzzer, fuzzTargetNames} from './watch.ts'
+import {fuzzTargetNames, runFuzzer} from './watch.ts'
 
 const say = (...parts: string[]) => process.stdout.write(`${parts.join(' ')}\n`)
 

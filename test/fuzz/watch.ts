@@ -21,7 +21,13 @@ export type FuzzTarget = {
  * Options for a fuzzing run, which tries consecutive seeds from `first`, and always at least one. Each input is written
  * to the file `saveAs` before it is read.
  */
-export type FuzzRunOptions = {target: string; first: number; inputs?: number; until?: number; saveAs?: string | undefined}
+export type FuzzRunOptions = {
+  target: string
+  first: number
+  inputs?: number
+  until?: number
+  saveAs?: string | undefined
+}
 
 /**
  * Resource limits. `busyMs` is CPU time per input, so that a busy machine is not mistaken for a hang. `waitMs` catches

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {buildAbility, anonymousActor, canOnMatchingRows} from '#core'
+import {anonymousActor, buildAbility, canOnMatchingRows} from '#core'
 import {createObjectCache} from '#lib'
 
 test('a value is cached per object and key, and the cache is cleared when it is full', (t) => {
@@ -15,7 +15,8 @@ test('a value is cached per object and key, and the cache is cleared when it is 
 })
 
 test('access to a unit’s list is decided by rules on unitId, and a rule on another field throws', (t) => {
-  const ability = (define: Parameters<typeof buildAbility>[0][number]) => buildAbility([define], anonymousActor, new Map())
+  const ability = (define: Parameters<typeof buildAbility>[0][number]) =>
+    buildAbility([define], anonymousActor, new Map())
   const some = ability(({allow}) => allow('read', 'Auditable', {unitId: {$in: ['a', 'b']}}))
   t.deepEqual(
     ['a', 'b', 'c'].map((unit) => canOnMatchingRows(some, 'read', 'Auditable', {unitId: unit})),

@@ -14,7 +14,8 @@ test('random bytes are never reused, and are not overwritten by later calls', (t
 
 test('every byte occurs about as often as any other', (t) => {
   const counts = new Array<number>(256).fill(0)
-  for (let round = 0; round < 1000; round++) for (const byte of pooledRandomBytes(256)) counts[byte] = (counts[byte] ?? 0) + 1
+  for (let round = 0; round < 1000; round++)
+    for (const byte of pooledRandomBytes(256)) counts[byte] = (counts[byte] ?? 0) + 1
   t.true(Math.min(...counts) > 700 && Math.max(...counts) < 1300)
 })
 

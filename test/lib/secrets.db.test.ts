@@ -8,15 +8,18 @@ import {freshDatabase} from '../support/database.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
 
-quick(test)('the key file is created once, is readable only by its owner, and gives the same keys when read again', (t) => {
-  const folder = tempFolder(t)
-  const file = join(folder, 'own', 'secret')
-  const made = readKeys(file)
-  if (!isWindows) t.is(statSync(file).mode & 0o777, 0o600)
-  t.deepEqual(readKeys(file), made)
-  writeFileSync(file, readFileSync(file, 'utf8').slice(10))
-  t.throws(() => readKeys(file), {message: /put back the file/})
-})
+quick(test)(
+  'the key file is created once, is readable only by its owner, and gives the same keys when read again',
+  (t) => {
+    const folder = tempFolder(t)
+    const file = join(folder, 'own', 'secret')
+    const made = readKeys(file)
+    if (!isWindows) t.is(statSync(file).mode & 0o777, 0o600)
+    t.deepEqual(readKeys(file), made)
+    writeFileSync(file, readFileSync(file, 'utf8').slice(10))
+    t.throws(() => readKeys(file), {message: /put back the file/})
+  },
+)
 
 test('a database refuses other keys than those it was written with', async (t) => {
   const db = await freshDatabase(t)

@@ -38,7 +38,11 @@ export const firstYear = 2570
 
 const proposalDateFields = ['proposedOn', 'submittedOn']
 
-export const buildCsvUpload = (rows: string[]) => ({field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(rows.join('\n'))})
+export const buildCsvUpload = (rows: string[]) => ({
+  field: 'file',
+  name: 'ตาราง.csv',
+  bytes: Buffer.from(rows.join('\n')),
+})
 
 export const listOptionValues = ({options}: Field): string[] => options.map(({value}) => value)
 
@@ -147,9 +151,12 @@ export class Office {
     const client = await this.client(who)
     const answer = await (files ? client.upload(path, fields, files) : client.post(path, fields))
     if (answer.status !== 303)
-      assert.fail(`${path} answers ${answer.status}: ${extractFormErrors(answer.text)} ${extractErrorText(answer.text)}`)
+      assert.fail(
+        `${path} answers ${answer.status}: ${extractFormErrors(answer.text)} ${extractErrorText(answer.text)}`,
+      )
     const location = answer.location?.replace(/[?#].*/, '') ?? ''
-    if (isAwaitingVerification(answer) && location !== path) await this.post('governor', location, {outcome: 'confirmed'})
+    if (isAwaitingVerification(answer) && location !== path)
+      await this.post('governor', location, {outcome: 'confirmed'})
     return location
   }
 

@@ -24,7 +24,8 @@ export class SimulationRun {
 
   constructor({seed, years, storyNames}: SimulationOptions) {
     this.#seed = seed
-    for (let day = firstDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1)) this.days.push(day)
+    for (let day = firstDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1))
+      this.days.push(day)
     const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
     // Stories also start for the year after the last, because the simulation covers that year's first weeks.
     this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>

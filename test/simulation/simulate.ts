@@ -9,15 +9,26 @@ import {issuedDocumentsCheck} from './checks/papers.ts'
 import {sameFiguresCheck} from './checks/same-figures.ts'
 import {isDutyBreached} from './model/law.ts'
 import {firstDay} from './office.ts'
-import {SimulationRun, type SimulationOptions} from './play.ts'
+import {type SimulationOptions, SimulationRun} from './play.ts'
 import {playsAllStories} from './stories/all.ts'
 
-const allChecks = [issuedDocumentsCheck, openMattersCheck, formerPostsCheck, amountsCheck, sameFiguresCheck, dutiesCheck, modelFiguresCheck, queryCacheCheck]
+const allChecks = [
+  issuedDocumentsCheck,
+  openMattersCheck,
+  formerPostsCheck,
+  amountsCheck,
+  sameFiguresCheck,
+  dutiesCheck,
+  modelFiguresCheck,
+  queryCacheCheck,
+]
 
 /** These checks read pages that have data only when all stories run. */
 const checksOfWholeOffice = [amountsCheck, sameFiguresCheck]
 
-export async function simulate(options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean}): Promise<SimulationRun> {
+export async function simulate(
+  options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean},
+): Promise<SimulationRun> {
   const play = new SimulationRun(options)
   const {office} = play
   office.playsAllStories = playsAllStories(options.storyNames)

@@ -14,18 +14,24 @@ const simulate = (...args: string[]) =>
     )
   })
 
-slow(onceOf(test))('a simulated office passes all checks through a fiscal year and the next October, with and without staff handovers', async (t) => {
-  const {code, output} = await simulate('--seed', '4', '--years', '1')
-  t.is(code, 0, output)
-  for (const event of ['with a handover', 'without a handover', 'merger', 'restore', 'neglected duty'])
-    t.true(output.includes(event), event)
-})
+slow(onceOf(test))(
+  'a simulated office passes all checks through a fiscal year and the next October, with and without staff handovers',
+  async (t) => {
+    const {code, output} = await simulate('--seed', '4', '--years', '1')
+    t.is(code, 0, output)
+    for (const event of ['with a handover', 'without a handover', 'merger', 'restore', 'neglected duty'])
+      t.true(output.includes(event), event)
+  },
+)
 
-slow(onceOf(test))('a simulated year whose data is entered weeks late has the same rule results and figures', async (t) => {
-  const {code, output} = await simulate('--seed', '4', '--years', '1', '--typed-late')
-  t.is(code, 0, output)
-  t.regex(output, /typing date: rules [1-9]\d*, figures [1-9]/)
-})
+slow(onceOf(test))(
+  'a simulated year whose data is entered weeks late has the same rule results and figures',
+  async (t) => {
+    const {code, output} = await simulate('--seed', '4', '--years', '1', '--typed-late')
+    t.is(code, 0, output)
+    t.regex(output, /typing date: rules [1-9]\d*, figures [1-9]/)
+  },
+)
 
 onceOf(test)('invalid simulation arguments exit with code 2 and print the usage', async (t) => {
   for (const wrong of ['--seed=3-1', '--years=0', '--quick']) {

@@ -3,7 +3,7 @@
 import {createDice} from './dice.ts'
 import {addDays, type Day} from './model/days.ts'
 import {firstDay, type Office} from './office.ts'
-import {SimulationRun, type SimulationOptions} from './play.ts'
+import {type SimulationOptions, SimulationRun} from './play.ts'
 import {playsAllStories, stories} from './stories/all.ts'
 
 const minDelayDays = 14

@@ -11,9 +11,9 @@ import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {type Deps, readConfig, retryOnLockConflict} from '#core'
 import {createTestClient} from '../support/client.ts'
-import {type Cluster, waitUntilTrue, createKillableProcess} from '../support/servers/galera.ts'
+import {type Cluster, createKillableProcess, waitUntilTrue} from '../support/servers/galera.ts'
 import {freePort} from '../support/servers/mariadb.ts'
-import {type SoakTally, createSoakTally} from './books.ts'
+import {createSoakTally, type SoakTally} from './tally.ts'
 import {createSoakWorkloads} from './work.ts'
 
 const quickStart = '--import=./src/quick-start.js'
@@ -87,7 +87,8 @@ async function drain({db, clock}: Deps, programs: Program[]): Promise<void> {
     db.selectFrom('job').select('id').where('state', 'in', ['waiting', 'running']).where('accountId', 'is not', null),
     db.selectFrom('mail').select('id').where('state', '=', 'waiting'),
   ]
-  for (const query of open) await waitUntilTrue('jobs and mail are done', async () => (await query.execute()).length === 0)
+  for (const query of open)
+    await waitUntilTrue('jobs and mail are done', async () => (await query.execute()).length === 0)
   await programs[0]?.kill('SIGTERM')
 }
 

@@ -4,8 +4,8 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, type Role, transact} from '#core'
 import {newId} from '#lib'
 import {officialLeavePath} from '#modules/personnel/leave/leave.ts'
-import {hashPassword} from '#services/accounts/password.ts'
-import type {TestResponse, Client} from '../support/client.ts'
+import {hashPassword} from '#services/accounts/password/password.ts'
+import type {Client, TestResponse} from '../support/client.ts'
 import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
 import {agendaItemInput, extractErrorText} from '../support/committee/meetings.ts'
 import {consoleCaller} from '../support/console.ts'
@@ -13,7 +13,7 @@ import {person} from '../support/people.ts'
 import {type Fields, newOfficialInput} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
-import type {SoakTally} from './books.ts'
+import type {SoakTally} from './tally.ts'
 
 const idIn = (path: string) => path.match(/[0-9A-Z]{26}/g)?.at(-1) ?? ''
 const wrong = (path: string, {status, text}: TestResponse) =>
@@ -68,7 +68,12 @@ function browser(books: SoakTally, programs: Client[], cookie: string | null, tu
 }
 
 /** Sets up an office and returns its workloads. Each workload throws on an unexpected response. */
-export async function createSoakWorkloads(deps: Deps, books: SoakTally, programs: Client[], mails: Map<string, string[]>) {
+export async function createSoakWorkloads(
+  deps: Deps,
+  books: SoakTally,
+  programs: Client[],
+  mails: Map<string, string[]>,
+) {
   const {db, clock} = deps
   const {named} = await seededUnits(deps)
   const unitId = named('จังหวัดมุกดาหาร').id
@@ -130,7 +135,11 @@ export async function createSoakWorkloads(deps: Deps, books: SoakTally, programs
 
     // Only the lock on the official's row prevents the second, concurrent leave entry.
     const leave = {kind: 'sick', from: daysAgo(12), to: daysAgo(3), reason: 'ไข้', signedAs: 'head'}
-    await hr.race(`${officialLeavePath(officialId)}/paper`, {...leave, decidedOn: daysAgo(0), decidedByName: 'นางคลัง จังหวัด'})
+    await hr.race(`${officialLeavePath(officialId)}/paper`, {
+      ...leave,
+      decidedOn: daysAgo(0),
+      decidedByName: 'นางคลัง จังหวัด',
+    })
     books.once('leave', file, db.selectFrom('officialLeave').select('id').where('officialId', '=', officialId))
 
     const order = await hr.save('/personnel/orders', {kind: 'salary', subject: surname, effectiveOn: daysAgo(-20)})

@@ -50,7 +50,12 @@ const published = [
 ]
 
 /** The routes that a user of another agency may legitimately use. They are not replayed as such a user. */
-export const routesOpenAcrossAgencies = new Set([...createOwnRecord, ...importIntoOwnAgency, ...listOwnAgency, ...published])
+export const routesOpenAcrossAgencies = new Set([
+  ...createOwnRecord,
+  ...importIntoOwnAgency,
+  ...listOwnAgency,
+  ...published,
+])
 
 /**
  * Forms that every agency may open, and in which a field selects the unit or the people. When replayed by a user of

@@ -64,10 +64,18 @@ export type TestAccountName =
  */
 export type RouteAccess = 'public' | 'everybody' | TestAccountName[]
 
-export const isAccountAllowed = (may: RouteAccess, asks: TestAccountName): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
+export const isAccountAllowed = (may: RouteAccess, asks: TestAccountName): boolean =>
+  may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
 const namesRecipients = ['governor', 'head-of-office'] satisfies RouteAccess
-const readsSeals: RouteAccess = [...namesRecipients, 'deputy-governor', 'chief-auditor', 'auditor', 'auditor-2', 'admin']
+const readsSeals: RouteAccess = [
+  ...namesRecipients,
+  'deputy-governor',
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+  'admin',
+]
 const administers: RouteAccess = ['admin']
 const invites: RouteAccess = ['admin', 'hr-head', 'hr-officer']
 const bringsTables: RouteAccess = [

@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Staff} from './audit/audit-office.ts'
-import {extractFormErrors, readPageJson, postAccepted} from './audit/audit-plans.ts'
+import {extractFormErrors, postAccepted, readPageJson} from './audit/audit-plans.ts'
 import {findingInput, writeFixture} from './audit/findings.ts'
-import {findingResponseInput, auditedAgency} from './audit/follow-up.ts'
+import {auditedAgency, findingResponseInput} from './audit/follow-up.ts'
 
 export const disagreeingResponse = findingResponseInput({
   stance: 'disagree',
@@ -63,7 +63,10 @@ export async function setUpFindingResponses(t: ExecutionContext) {
         ...{reason: 'พบใบสำคัญเพิ่ม 3 รายการ', answerDays: '15', version: await version(id), ...more},
       }),
     withdraws: async (id: string, who: Staff = auditor) =>
-      postAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {reason: 'ได้รับยกเว้นแล้ว', version: await version(id)}),
+      postAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {
+        reason: 'ได้รับยกเว้นแล้ว',
+        version: await version(id),
+      }),
     issues: (edition: string, who: Staff = chief) =>
       postAccepted(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
     sendsUp: () => postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),

@@ -53,7 +53,7 @@ export function depsWithDatabase(db: Deps['db'], options: Options = {}): Deps {
   return deps
 }
 
-export type {TestResponse, Client} from './client.ts'
+export type {Client, TestResponse} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
 export async function serve(

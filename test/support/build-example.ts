@@ -6,9 +6,9 @@ import {connectUnsynced, migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {depsWithDatabase} from './app.ts'
-import {exampleProvince, exampleImageKeys} from './example.ts'
+import {exampleImageKeys, exampleProvince} from './example.ts'
 import type {ExampleBuildReport} from './example-image.ts'
-import {watchWrites} from './written.ts'
+import {watchWrites} from './trail-gaps.ts'
 
 const [name, file] = process.argv.slice(2)
 const db = openDatabase(`sqlite:${file}`, connectUnsynced)

@@ -17,7 +17,11 @@ export type Client = {
   as(cookie: string | null): Client
   get(path: string, headers?: Record<string, string>): Promise<TestResponse>
   getJson(path: string): Promise<TestResponse>
-  post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<TestResponse>
+  post(
+    path: string,
+    fields?: Record<string, string | string[]>,
+    headers?: Record<string, string>,
+  ): Promise<TestResponse>
   postJson(path: string, fields?: object): Promise<TestResponse>
   upload(path: string, fields: Record<string, string | string[]>, files: SentFile | SentFile[]): Promise<TestResponse>
 }

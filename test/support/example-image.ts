@@ -7,7 +7,7 @@ import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 import {promisify} from 'node:util'
 import {fingerprint} from './fingerprint.ts'
-import type {TrailGaps} from './written.ts'
+import type {TrailGaps} from './trail-gaps.ts'
 
 /**
  * The name of a database image. `province` has units, officials and accounts. `example` adds the records of every

@@ -8,7 +8,7 @@ import {depsWithDatabase} from './app.ts'
 import {freshDatabaseUrl} from './database.ts'
 import {loadExampleImage} from './example-image.ts'
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
-import type {TrailGaps} from './written.ts'
+import type {TrailGaps} from './trail-gaps.ts'
 
 export type Seed = (deps: Deps) => Promise<void>
 

@@ -42,7 +42,8 @@ const characters: Record<string, string> = {
 }
 
 /** Reverses the HTML escaping of a template. */
-export const unescapeTemplateHtml = (html: string): string => html.replace(/&([^;]+);/g, (_, name) => characters[name] ?? `?${name}?`)
+export const unescapeTemplateHtml = (html: string): string =>
+  html.replace(/&([^;]+);/g, (_, name) => characters[name] ?? `?${name}?`)
 
 const element = /<(\/?)([a-z][a-z0-9-]*)((?:\s+[^\s=>/]+(?:="[^"]*")?)*)\s*(\/?)>/g
 const empty = /^(area|br|col|hr|img|input|link|meta|source|wbr)$/

@@ -6,7 +6,11 @@ import {isDatabaseServer} from '#core/db/dialect.ts'
  * Simulates a power cut. While `act` runs, the named migration fails after its last statement, just before it is
  * recorded as done.
  */
-export async function withInterruptedMigration<T>(db: Deps['db'], migration: string, act: () => Promise<T>): Promise<T> {
+export async function withInterruptedMigration<T>(
+  db: Deps['db'],
+  migration: string,
+  act: () => Promise<T>,
+): Promise<T> {
   const body = isDatabaseServer(db)
     ? `if new.name = '${migration}' then signal sqlstate '45000' set message_text = 'power cut'; end if`
     : `when new.name = '${migration}' begin select raise(abort, 'power cut'); end`

@@ -4,8 +4,8 @@ import {cachedQuery, type Deps, type Reader, type Role} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {hashToken, newId} from '#lib'
 import {sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
-import {addresses, type RouteAccess, type TestAccountName, isAccountAllowed} from './addresses.ts'
+import {openSession} from '#services/accounts/session/session.store.ts'
+import {addresses, isAccountAllowed, type RouteAccess, type TestAccountName} from './addresses.ts'
 import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
@@ -61,7 +61,9 @@ async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cooki
   const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
   const byRoles = new Map<string, string>()
   for (const [id, own] of Map.groupBy(grants, ({id}) => id))
-    if (own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && isAccountAllowed(may, 'official'))))
+    if (
+      own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && isAccountAllowed(may, 'official')))
+    )
       byRoles.getOrInsert(String([...new Set(own.map(({role}) => role))]), id)
   return [...byRoles].map(([roles, id]) => ({
     name: `a colleague (${roles})`,
@@ -109,7 +111,9 @@ const unitGrantsOfSender = cachedQuery((db: Reader, {tokenHash}: {tokenHash: str
 function agencyRolesAt(address: string): Role[] {
   const may = addresses[address]
   if (!Array.isArray(may) || !/^POST .*:id/.test(address)) return []
-  return agencyRoles.filter((role) => demoPeople.some((one) => one.role === role && isAccountAllowed(may, one.account as TestAccountName)))
+  return agencyRoles.filter((role) =>
+    demoPeople.some((one) => one.role === role && isAccountAllowed(may, one.account as TestAccountName)),
+  )
 }
 
 /**

@@ -5,7 +5,7 @@ import {downloadBytes} from './formats/pdf.ts'
 import {parseSheet} from './formats/sheet.ts'
 import {runJobsOrFail} from './performance/appraisals.ts'
 import {recordedOrderInput} from './personnel/hr-desk.ts'
-import {prefilledValues, type Fields} from './personnel/official-form.ts'
+import {type Fields, prefilledValues} from './personnel/official-form.ts'
 import {energyOfficeName, readPageModel, roundsPath, salaryOffice} from './salary/salary.ts'
 import {sampleFileBytes} from './services/files.ts'
 
@@ -15,7 +15,10 @@ export const salaryAmendmentsUrl = `${roundsPath}/amendments`
  * Sets up an office in which both salary rounds of 2570 can be calculated, at 2 % for everyone. The official `top` is
  * 140 baht below the salary ceiling.
  */
-export async function salaryAmendmentOffice(t: ExecutionContext, topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}) {
+export async function salaryAmendmentOffice(
+  t: ExecutionContext,
+  topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000},
+) {
   const office = await salaryOffice(t, '2027-11-20')
   const {deps, hr, save} = office
   const top = await office.somebody(energyOfficeName, {firstName: 'เพดาน', ...topFile})
@@ -80,7 +83,11 @@ export async function salaryAmendmentOffice(t: ExecutionContext, topFile = {posi
   async function signOnPaper(request: string) {
     const {form} = await readPageModel(hr, `${request}/paper`)
     const fields = {...prefilledValues(form), outcome: 'approve', signedOn: '20/11/2570'} as Record<string, string>
-    const answer = await hr.upload(`${request}/paper`, fields, {field: 'scan', name: 'แฟ้ม.pdf', bytes: sampleFileBytes.pdf})
+    const answer = await hr.upload(`${request}/paper`, fields, {
+      field: 'scan',
+      name: 'แฟ้ม.pdf',
+      bytes: sampleFileBytes.pdf,
+    })
     t.is(answer.status, 303, extractErrorText(answer.text))
   }
 
@@ -100,7 +107,9 @@ export async function salaryAmendmentOffice(t: ExecutionContext, topFile = {posi
   async function amend() {
     const {canDraft, form} = await readPageModel(hr, salaryAmendmentsUrl)
     if (!canDraft) return null
-    const order = await save(salaryAmendmentsUrl, {people: form.fields.people.options.map(({value}: {value: string}) => value)})
+    const order = await save(salaryAmendmentsUrl, {
+      people: form.fields.people.options.map(({value}: {value: string}) => value),
+    })
     await office.issue(order)
     return order
   }

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Role} from '#core'
 import {newId} from '#lib'
-import {findOpenAccountId, buildAccountActor, sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
+import {buildAccountActor, findOpenAccountId, sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 import type {Client} from './app.ts'
 
 /** Returns a signed-in client for an existing account, such as one of the example province. */

@@ -2,7 +2,7 @@
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
-import {describeValue, describeEventType, findTrailFieldLabel} from '#services/history'
+import {describeEventType, describeValue, findTrailFieldLabel} from '#services/history'
 
 /** Fields that no history shows, and why. */
 const unread: Record<string, string> = {

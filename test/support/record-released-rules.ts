@@ -5,11 +5,11 @@ import {brotliCompressSync} from 'node:zlib'
 import {allRuleSubjects} from './compliance/subjects.ts'
 import {git} from './git.ts'
 import {
+  listRuleVocabulary,
   type ReleasedRule,
   type ReleasedRules,
   releasedRules,
   releasedRulesPath,
-  listRuleVocabulary,
 } from './released-rules.ts'
 
 const format = Number(process.argv[2])

@@ -1,7 +1,7 @@
 // The rule files and facts of released versions. `record-released-rules.ts` adds a release.
 import {readFileSync} from 'node:fs'
 import {brotliDecompressSync} from 'node:zlib'
-import {isNullableFact, type RuleCase, type RuleFile, type Subject, listAllowedFactValues} from '#core/rules'
+import {isNullableFact, listAllowedFactValues, type RuleCase, type RuleFile, type Subject} from '#core/rules'
 
 /** A rule's definition and test cases as they were at `commit`. */
 export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}

@@ -3,9 +3,9 @@ import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import type {ExecutionContext} from 'ava'
-import {type Deps, migrate, openDatabase, listAppliedMigrations} from '#core'
+import {type Deps, listAppliedMigrations, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
-import {runNextJob, collectJobRunners} from '#services/jobs/run-job.ts'
+import {collectJobRunners, runNextJob} from '#services/jobs/run-job.ts'
 import {depsWithDatabase} from './app.ts'
 import {emptyDatabaseUrl} from './database.ts'
 import {exampleImageKeys} from './example.ts'
@@ -50,7 +50,9 @@ export async function upgradeTestDatabase(db: Deps['db'], wanted: string[] = [])
   await migrate(db)
   const deps = depsWithDatabase(db, {keys: exampleImageKeys})
   for (const module of deps.modules) await module.start?.(deps)
-  const runners = new Map([...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)))
+  const runners = new Map(
+    [...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)),
+  )
   const taker = {holder: newId(), leaseMs: 300_000, closing: new AbortController().signal}
   while (await runNextJob(deps, runners, taker));
   return deps

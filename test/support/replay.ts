@@ -7,7 +7,7 @@ import {awaitPendingAccessRecords, type Deps} from '#core'
 import {authenticate} from '#services/accounts'
 import {routesOpenAcrossAgencies, routesRefusedByField} from './across-agencies.ts'
 import {addresses} from './addresses.ts'
-import type {TestResponse, Interceptor, SendWithCookie} from './client.ts'
+import type {Interceptor, SendWithCookie, TestResponse} from './client.ts'
 import {createOtherAgencyIntruder, type Intruder, listIntruders} from './intruders.ts'
 import {writeRunRecord} from './records.ts'
 import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
@@ -40,7 +40,9 @@ export function isReplayed(address: string): boolean {
 
 /** Whether an address must refuse the right role in the wrong agency. This includes a record's page that is open to every role. */
 const isLimitedToAgency = (address: string): boolean =>
-  addresses[address] !== 'public' && (isReplayed(address) || address.includes(':')) && !routesOpenAcrossAgencies.has(address)
+  addresses[address] !== 'public' &&
+  (isReplayed(address) || address.includes(':')) &&
+  !routesOpenAcrossAgencies.has(address)
 
 /**
  * The tables that even a refused request may write. A refused request removes its `submission` row again. Seals and a
@@ -129,7 +131,9 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
     if (underWay > 1) return send(cookie)
     const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))
     const counterpart =
-      isLimitedToAgency(address) && refusedInARow < sweepLength && (await createOtherAgencyIntruder(deps, address, cookie))
+      isLimitedToAgency(address) &&
+      refusedInARow < sweepLength &&
+      (await createOtherAgencyIntruder(deps, address, cookie))
     if (!counterpart || provenAcrossAgencies.has(`${address} ${counterpart.name}`)) return sendOwn()
     const tried = await attempt(counterpart, send)
     const answer = await sendOwn()

@@ -5,7 +5,7 @@ import {sql} from 'kysely'
 import {awaitPendingAccessRecords, type Deps} from '#core'
 import {newId} from '#lib'
 import {addresses} from './addresses.ts'
-import type {TestResponse, Client} from './app.ts'
+import type {Client, TestResponse} from './app.ts'
 import {listTablesWithColumns} from './formats/tables.ts'
 
 export type Outsiders = Record<string, Client>
@@ -67,7 +67,11 @@ export type PageSnapshots = Map<string, TestResponse>
  * Fetches every route without parameters, and the paths in `more`, as JSON for each outsider. The home page and the
  * integrity pages are also fetched as HTML.
  */
-export async function snapshotAllPages(outsiders: Outsiders, more: string[], earlier?: PageSnapshots): Promise<PageSnapshots> {
+export async function snapshotAllPages(
+  outsiders: Outsiders,
+  more: string[],
+  earlier?: PageSnapshots,
+): Promise<PageSnapshots> {
   const pages: PageSnapshots = new Map()
   // The Today page comes first, because it refreshes the counts in the navigation of the other pages.
   const paths = [...new Set(['/', ...withoutIds, ...more])]

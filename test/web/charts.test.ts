@@ -2,7 +2,8 @@ import test from 'ava'
 import {translator} from '#core'
 import {buildBarChart, buildColumnChart, buildTimelineChart} from '#web/charts'
 
-const marksOf = (count: number, late: number) => buildBarChart('', [{label: '', count, late}], translator('en')).rows[0]?.marks
+const marksOf = (count: number, late: number) =>
+  buildBarChart('', [{label: '', count, late}], translator('en')).rows[0]?.marks
 
 test('a count under twenty is drawn as one block per item and a larger count as a bar, with late items first', (t) => {
   t.deepEqual(

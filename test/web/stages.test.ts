@@ -5,7 +5,11 @@ import type {Dossier} from '#modules/integrity/docket/dossier.ts'
 import {buildStageProgress} from '#web'
 
 const line = (reached: string) =>
-  buildStageProgress(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [done, current, on])
+  buildStageProgress(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [
+    done,
+    current,
+    on,
+  ])
 
 test('stages before the current stage are marked as done, and later stages have no date', (t) => {
   t.deepEqual(line('b'), [

@@ -1,17 +1,17 @@
 import {type Deps, type Role, roles, transact} from '#core'
 import {findUnitByName} from '#modules/personnel'
 import {
-  findOpenAccountId,
-  grantRole,
-  createPasswordLink,
   createAccount,
+  createPasswordLink,
+  findOpenAccountId,
+  findVisibleGrant,
+  getRoleScopeKind,
+  grantRole,
   newAccountFields,
   resetFactor,
-  getRoleScopeKind,
-  findVisibleGrant,
 } from '#services/accounts'
 import {field, parseFields} from '#web'
-import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
 export const accountCommand: Command = {
   usage: {
@@ -69,7 +69,14 @@ function newLink(args: string[]): Promise<ExitCode> {
 
 function grant(args: string[]): Promise<ExitCode> {
   const text = {type: 'string'} as const
-  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text, alone: aloneOption})
+  const {positionals, values} = readArgs(args, {
+    role: text,
+    unit: text,
+    from: text,
+    to: text,
+    why: text,
+    alone: aloneOption,
+  })
   const name = positionals[0] ?? ''
   const role = roles.find((each): each is Role => each === values.role)
   if (!role) throw new UsageError('oneOf', {option: '--role', choices: roles.join(', ')})

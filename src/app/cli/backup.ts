@@ -1,12 +1,12 @@
 import {existsSync} from 'node:fs'
 import {type Deps, isRestoring, openDatabase, readConfig, redactDatabaseUrl} from '#core'
 import {hasAnyAccount} from '#services/accounts'
-import {isEarlierBackup, makeBackup, recordBackup, restoreBackup, classifyRestoreError} from '#services/backup'
+import {classifyRestoreError, isEarlierBackup, makeBackup, recordBackup, restoreBackup} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
 import {printBackupProgress, printMigrationProgress} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
-import {printResult, type Command, lang, printError, readArgs, t, UsageError, withDeps} from './command.ts'
+import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 function readFileArgument(command: string, [file, ...rest]: string[]): string {
@@ -17,7 +17,8 @@ function readFileArgument(command: string, [file, ...rest]: string[]): string {
 
 async function writeBackup(deps: Deps, file: string) {
   await protectExistingFile(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
-  if (!(await hasAnyAccount(deps.db))) printError(t('backup.noAccounts', {database: redactDatabaseUrl(deps.config.databaseUrl)}))
+  if (!(await hasAnyAccount(deps.db)))
+    printError(t('backup.noAccounts', {database: redactDatabaseUrl(deps.config.databaseUrl)}))
   return makeBackup(deps, file, printBackupProgress(lang))
 }
 
@@ -62,7 +63,9 @@ export const restoreCommand: Command = {
     } catch (error) {
       const why = classifyRestoreError(error)
       if (!why) throw error
-      printError(t(`backup.problem.${why}`, {file, secret: config.secretFile, database: redactDatabaseUrl(config.databaseUrl)}))
+      printError(
+        t(`backup.problem.${why}`, {file, secret: config.secretFile, database: redactDatabaseUrl(config.databaseUrl)}),
+      )
       return 1
     } finally {
       await deps.db.destroy()

@@ -1,5 +1,15 @@
 import {runComplianceCheck} from '#modules/compliance'
-import {printResult, type Command, type ExitCode, printError, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {
+  type Command,
+  type ExitCode,
+  printError,
+  printResult,
+  readArgs,
+  readDateOption,
+  t,
+  UsageError,
+  withDeps,
+} from './command.ts'
 
 export const checkCommand: Command = {
   usage: {'check [--as-of DAY] [--rule ID] [--full]': 'check'},

@@ -1,5 +1,5 @@
 import {confirmSystemDate} from '#services/health'
-import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
 export const clockCommand: Command = {
   usage: {'clock confirm YYYY-MM-DD': 'clock'},

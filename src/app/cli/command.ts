@@ -1,19 +1,19 @@
 import {userInfo} from 'node:os'
 import {parseArgs} from 'node:util'
 import {
-  type Caller,
   assertKeysMatchDatabase,
+  type Caller,
   consoleActor,
   type Deps,
   isRestoring,
+  listAppliedMigrations,
   pendingMigrations,
   readConfig,
-  listAppliedMigrations,
   translator,
 } from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
 import {refreshOfficeLaw} from '#modules/compliance'
-import {syncTrustedTime, evaluateSystemClock} from '#services/health'
+import {evaluateSystemClock, syncTrustedTime} from '#services/health'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'

@@ -1,5 +1,5 @@
-import {type CheckStatus, runHealthChecks, needsAttention, statusOfCheck} from '#services/health'
-import {printResult, type Command, type ExitCode, lang, readArgs, withoutUpgrade} from './command.ts'
+import {type CheckStatus, needsAttention, runHealthChecks, statusOfCheck} from '#services/health'
+import {type Command, type ExitCode, lang, printResult, readArgs, withoutUpgrade} from './command.ts'
 
 const symbols: Record<CheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
 

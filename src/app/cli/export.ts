@@ -1,6 +1,6 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
-import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const exportCommand: Command = {

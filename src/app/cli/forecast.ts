@@ -1,6 +1,6 @@
 import {forecastReport} from '#modules/compliance'
 import {addYears} from '#thai'
-import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
 /** The longest forecast period. It covers the least frequent duty, which recurs every five years. */
 const maxForecastYears = 10
@@ -15,7 +15,8 @@ export const forecastCommand: Command = {
     if (!until) throw new UsageError('incomplete', {command: 'forecast'})
     return withDeps<ExitCode>(async (deps, caller) => {
       const asOf = from ?? deps.clock.today()
-      if (until < asOf || until > addYears(asOf, maxForecastYears)) throw new UsageError('until', {option: '--until', asOf})
+      if (until < asOf || until > addYears(asOf, maxForecastYears))
+        throw new UsageError('until', {option: '--until', asOf})
       const found = await forecastReport(deps, until, {asOf, caller})
       const breaches = found.map(({ruleId, subject, subjectId, breachedOn, missed}) => ({
         rule: ruleId,

@@ -9,10 +9,9 @@ import {conflict} from '#lib'
 import {checkFileSize} from '#lib/sheets'
 import type {ImportAnswers} from '#lib/tables'
 import {findRootUnitId} from '#modules/compliance'
-import {type ImportReport, importOfficials, importUnits, shippedUnits, findUnitByName} from '#modules/personnel'
+import {findUnitByName, type ImportReport, importOfficials, importUnits, shippedUnits} from '#modules/personnel'
 import type {QuestionView} from '#services/imports'
-import {printResult, type Command, lang, printError, readArgs, t, UsageError, withDeps} from './command.ts'
-
+import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
 
 /** Reads an input file, rejecting a file over the size limit before loading it into memory. */
 async function fileBytes(file: string): Promise<Uint8Array> {
@@ -63,7 +62,9 @@ export const importCommand: Command = {
     const bytes = await fileBytes(file)
     const answers = await readAnswersFile(values.answers)
     const options = {answers, fileName: basename(file), dryRun: values['dry-run'] === true, lang, progress, alone: true}
-    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(explainDiskFull)
+    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(
+      explainDiskFull,
+    )
     printResult(values.json, report, () => formatImportReport(report, options.dryRun))
     return report.refused + report.problems.length + report.questions.length > 0 ? 1 : 0
   },
@@ -91,7 +92,12 @@ function formatImportReport(report: ImportReport, dryRun: boolean): string[] {
     ...problems.map((each) => t('import.told.problem', {...each, row: formatRowLocation(each)})),
     ...warnings.map((each) => t('import.told.warning', {column: '-', ...each, row: formatRowLocation(each)})),
     ...changes.map((each) =>
-      t('import.told.change', {...each, row: formatRowLocation(each), before: each.before ?? '-', after: each.after ?? '-'}),
+      t('import.told.change', {
+        ...each,
+        row: formatRowLocation(each),
+        before: each.before ?? '-',
+        after: each.after ?? '-',
+      }),
     ),
   ]
   const more = lines.length - maxLines

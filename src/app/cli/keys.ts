@@ -1,6 +1,6 @@
 import {readFile} from 'node:fs/promises'
 import {adoptNewKeys} from '#modules/personnel'
-import {printResult, type Command, readArgs, t, UsageError, withDeps} from './command.ts'
+import {type Command, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
 
 export const keysCommand: Command = {
   usage: {'keys renew [OFFICIALS.xlsx]': 'keys'},

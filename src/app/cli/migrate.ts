@@ -1,7 +1,7 @@
 import {openDatabase, readConfig} from '#core'
 import {upgradeDatabase} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
-import {printResult, type Command, lang, readArgs, t} from './command.ts'
+import {type Command, lang, printResult, readArgs, t} from './command.ts'
 
 export const migrateCommand: Command = {
   usage: {migrate: 'migrate', 'migrate --no-copy': 'migrateNoCopy'},

@@ -2,7 +2,7 @@
 import {existsSync} from 'node:fs'
 import {access, constants, stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {embeddedDatabaseFile, openDatabase, readConfig, listAppliedMigrations, redactDatabaseUrl} from '#core'
+import {embeddedDatabaseFile, listAppliedMigrations, openDatabase, readConfig, redactDatabaseUrl} from '#core'
 import {loadEnvironment} from '../start.ts'
 import {t, UsageError} from './command.ts'
 
@@ -14,7 +14,8 @@ import {t, UsageError} from './command.ts'
 export async function validateOutputCommand(file: string): Promise<void> {
   // Warnings are suppressed here, because `withDeps` reads the settings again and prints them.
   const {databaseUrl} = readConfig(loadEnvironment(), {warn: () => {}})
-  if (!(await isInstalled(databaseUrl))) throw new UsageError('noInstallation', {database: redactDatabaseUrl(databaseUrl)})
+  if (!(await isInstalled(databaseUrl)))
+    throw new UsageError('noInstallation', {database: redactDatabaseUrl(databaseUrl)})
   if (!(await isWritable(file))) throw new UsageError('unwritable', {file})
 }
 

@@ -3,18 +3,27 @@ import {text} from 'node:stream/consumers'
 import {fileURLToPath} from 'node:url'
 import {
   type Catalogue,
+  type CompletedEvaluation,
   evalRule,
   evalRules,
   listRules,
   loadCatalogue,
-  type CompletedEvaluation,
   outcomeName,
   type RefusedEvaluation,
   testRules,
 } from '#core/rules/engine'
 import type {Message} from '#lib'
 import {modules} from '../modules.ts'
-import {printResult, type Command, type ExitCode, printError, readArgs, readDateOption, t, UsageError} from './command.ts'
+import {
+  type Command,
+  type ExitCode,
+  printError,
+  printResult,
+  readArgs,
+  readDateOption,
+  t,
+  UsageError,
+} from './command.ts'
 
 /** The rules as shipped, for the subjects of every module. They need no database. */
 const shippedCatalogue = (): Catalogue =>

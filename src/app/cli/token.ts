@@ -1,9 +1,19 @@
 import {transact} from '#core'
 import {findOpenAccountId} from '#services/accounts'
-import {listTokenAreas, createApiToken, tokenFields, defaultTokenExpiryDate} from '#services/api'
+import {createApiToken, defaultTokenExpiryDate, listTokenAreas, tokenFields} from '#services/api'
 import {parseFields} from '#web'
 import {modules} from '../modules.ts'
-import {printResult, type Command, type ExitCode, printError, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
+import {
+  type Command,
+  type ExitCode,
+  printError,
+  printResult,
+  readArgs,
+  readDateOption,
+  t,
+  UsageError,
+  withDeps,
+} from './command.ts'
 
 export const tokenCommand: Command = {
   usage: {'token add ACCOUNT --name "NAME" --areas AREA,AREA [--write] [--until DAY]': 'tokenAdd'},

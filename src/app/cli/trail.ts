@@ -14,7 +14,7 @@ import {
   type TrailVerification,
   verifyTrail,
 } from '#services/seals'
-import {printResult, type Command, type ExitCode, readArgs, t, UsageError, withDeps, withoutUpgrade} from './command.ts'
+import {type Command, type ExitCode, printResult, readArgs, t, UsageError, withDeps, withoutUpgrade} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const trailCommand: Command = {
@@ -60,7 +60,9 @@ async function seal(file: string, json?: boolean): Promise<ExitCode> {
     await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, sealText(newest)))
     return newest
   })
-  printResult(json, {events, root, sealedAt, number, sealedSince: since}, () => [t('cli.sealed', {number, events, file})])
+  printResult(json, {events, root, sealedAt, number, sealedSince: since}, () => [
+    t('cli.sealed', {number, events, file}),
+  ])
   return 0
 }
 

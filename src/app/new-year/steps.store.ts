@@ -18,7 +18,12 @@ const stepsAfterYearStart = ['annualReport', 'finalReports', 'salaryRound', 'gif
  * Creates an existence check over the rows of a table on which the user may perform `action`. Returns null if the user
  * lacks that permission.
  */
-function createRowCheck<S extends Subject>({deps, caller: {ability}}: StepContext, action: Action<S>, subject: S, table: TableName) {
+function createRowCheck<S extends Subject>(
+  {deps, caller: {ability}}: StepContext,
+  action: Action<S>,
+  subject: S,
+  table: TableName,
+) {
   if (!canSome(ability, action, subject)) return null
   const rows = anyTable(deps.db)
     .selectFrom(table as 'any')
@@ -87,7 +92,9 @@ async function auditSteps(context: StepContext): Promise<Step[]> {
 /** Returns the handover step only while the user has a pending handover task. */
 async function handoverSteps({deps, caller}: StepContext): Promise<Step[]> {
   const {accountId} = caller.actor
-  const [next] = accountId ? filterActionableTasks(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}})) : []
+  const [next] = accountId
+    ? filterActionableTasks(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}}))
+    : []
   return next ? step('handovers', next.href, false) : []
 }
 
@@ -147,7 +154,11 @@ export async function loadNewYearSteps(deps: Deps, caller: Caller) {
   const today = deps.clock.today()
   const year = fiscalYearOf(addMonths(today, 2))
   const context = {deps, caller, year}
-  const groups = {audit: await auditSteps(context), people: await peopleSteps(context), office: await officeSteps(context)}
+  const groups = {
+    audit: await auditSteps(context),
+    people: await peopleSteps(context),
+    office: await officeSteps(context),
+  }
   const steps = Object.entries(groups).flatMap(([group, some]) =>
     some.map(({name, href, isDone, number}) => {
       const isEarly = stepsAfterYearStart.includes(name) && today < fiscalYearStart(year)

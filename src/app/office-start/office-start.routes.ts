@@ -1,7 +1,14 @@
 // The form in which the administrator enters all details of a new office. It can be reopened to change them.
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {isSettingStored, listDisabledModules, optionalModules, readSettings, settingKeys, startPath} from '#services/settings'
+import {
+  isSettingStored,
+  listDisabledModules,
+  optionalModules,
+  readSettings,
+  settingKeys,
+  startPath,
+} from '#services/settings'
 import {type DefinePages, formGroup} from '#web'
 import {loadOfficeSetupState, saveOfficeSetup} from './office-start.actions.ts'
 import {lastNumberFieldName, lastNumberRows, officeSetupFields, validateOfficeSetup} from './office-start.fields.ts'

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps} from '#core'
 import {hasUnits} from '#modules/personnel'
 import {listRoleHolderIds} from '#services/accounts'
-import {isKeyCopied, findLastBackupTime} from '#services/backup'
+import {findLastBackupTime, isKeyCopied} from '#services/backup'
 import {isSettingStored, startPath} from '#services/settings'
 import type {FirstSteps, ReadTasks} from '#services/tasks'
 

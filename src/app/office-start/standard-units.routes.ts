@@ -32,7 +32,9 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
     },
     elsewhere: ({province}) => (province ? null : {location: startPath, flash: {key: 'start.provinceFirst'}}),
     fields: {districts: field.textarea(2000, {help: true, rows: 4, optional: true})},
-    values: async () => ({districts: parseDistrictNames(await readSetting(db, 'centre.places', clock.today())).join('\n')}),
+    values: async () => ({
+      districts: parseDistrictNames(await readSetting(db, 'centre.places', clock.today())).join('\n'),
+    }),
     lead: ({province}) => ({province: province?.name ?? ''}),
     view: 'standard-units',
     async model({province}, {page}) {

@@ -25,7 +25,9 @@ export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: 
  * with any schema version.
  */
 export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
-  const known = await findKeyFingerprint(db).catch((error) => (isMissingTableError(error) ? null : Promise.reject(error)))
+  const known = await findKeyFingerprint(db).catch((error) =>
+    isMissingTableError(error) ? null : Promise.reject(error),
+  )
   if (!known || known === blindIndex(keys, 'installation', 'keys')) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +

@@ -2,7 +2,7 @@
 // is still alive.
 import {type Kysely, sql} from 'kysely'
 import type {Database} from './database.ts'
-import {isLockConflictError, isDatabaseServer} from './dialect.ts'
+import {isDatabaseServer, isLockConflictError} from './dialect.ts'
 import {findSqliteFile} from './snapshot.ts'
 import {lockFile} from './sqlite/one-server.ts'
 

@@ -4,7 +4,15 @@
 import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
-import {type Buckets, intersectBuckets, sortUniqueBuckets, packBuckets, buildTrigramQuery, listTrigrams, unpackBuckets} from './buckets.ts'
+import {
+  type Buckets,
+  buildTrigramQuery,
+  intersectBuckets,
+  listTrigrams,
+  packBuckets,
+  sortUniqueBuckets,
+  unpackBuckets,
+} from './buckets.ts'
 import {insertMany} from './cached-insert.ts'
 import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
@@ -75,7 +83,10 @@ export function createBucketIndex(table: string, number = 0) {
       const superseded: string[] = []
       const added = batch.flatMap((trigram) => {
         const there = known.get(trigram) ?? []
-        const missing = findUnindexedBuckets(there, sortUniqueBuckets(Uint32Array.from(notes.shelves.get(trigram) ?? [])))
+        const missing = findUnindexedBuckets(
+          there,
+          sortUniqueBuckets(Uint32Array.from(notes.shelves.get(trigram) ?? [])),
+        )
         if (missing.length === 0) return []
         const buckets = packBuckets(missing)
         const merged = there.length < maxRowsPerTrigram ? [] : pickRowsToMerge(there, buckets.length)
@@ -99,7 +110,9 @@ export function createBucketIndex(table: string, number = 0) {
     if ('from' in sought) return [getPackedBuckets(await between(db, {from: base + sought.from, to: base + sought.to}))]
     const trigrams = sought.all.slice(0, maxTrigrams).map((each) => base + each)
     const found = Map.groupBy(await among(db, Object.fromEntries(trigrams.entries())), ({trigram}) => trigram)
-    return trigrams.map((each) => getPackedBuckets(found.get(each) ?? [])).sort((a, b) => sumByteLengths(a) - sumByteLengths(b))
+    return trigrams
+      .map((each) => getPackedBuckets(found.get(each) ?? []))
+      .sort((a, b) => sumByteLengths(a) - sumByteLengths(b))
   }
 
   /**
@@ -151,6 +164,7 @@ export const sumByteLengths = (lists: readonly Uint8Array[]): number => lists.re
 
 function findUnindexedBuckets(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
   let missing = buckets
-  for (const row of rows) if (missing.length > 0) missing = intersectBuckets(missing, unpackBuckets([row.shelves]), true)
+  for (const row of rows)
+    if (missing.length > 0) missing = intersectBuckets(missing, unpackBuckets([row.shelves]), true)
   return missing
 }

@@ -158,7 +158,9 @@ export function cachedStatement<Given extends unknown[], R>(
   const cachedRead = cached(read)
   return async (db, ...args) => {
     const isWorthCaching = currentRequest.getStore()?.isOver === false && !currentReading.getStore()
-    return isWorthCaching && findCache(db)?.db === db ? (await cachedRead(db, ...args)).map((row) => ({...row})) : read(db, ...args)
+    return isWorthCaching && findCache(db)?.db === db
+      ? (await cachedRead(db, ...args)).map((row) => ({...row}))
+      : read(db, ...args)
   }
 }
 

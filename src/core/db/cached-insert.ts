@@ -3,7 +3,7 @@ import type {CompiledQuery, Insertable} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
 import {markStatementReusable} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
-import {isDatabaseServer, buildUpsertClause, buildBulkUpdateSql} from './dialect.ts'
+import {buildBulkUpdateSql, buildUpsertClause, isDatabaseServer} from './dialect.ts'
 
 const cache = new Map<string, CompiledQuery>()
 

@@ -15,7 +15,7 @@ import {makePrivateFolder} from '#lib'
 import {openCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
-import {replicateRowLocks, type Lockable} from './mysql/cluster.ts'
+import {type Lockable, replicateRowLocks} from './mysql/cluster.ts'
 import {inCluster, serverDialect} from './mysql/dialect.ts'
 import {isHostUnavailableError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
@@ -46,11 +46,13 @@ export function openDatabase(url: string, open?: typeof connectSqlite): Kysely<D
   return db
 }
 
-export const isDatabaseServer = (db: Pick<Reader, 'getExecutor'>): boolean => db.getExecutor().adapter instanceof MysqlAdapter
+export const isDatabaseServer = (db: Pick<Reader, 'getExecutor'>): boolean =>
+  db.getExecutor().adapter instanceof MysqlAdapter
 
 type DriverError = {code?: string; errno?: number; errcode?: number; message?: string}
 
-const asDriverError = (error: unknown): DriverError => (typeof error === 'object' && error !== null ? (error as DriverError) : {})
+const asDriverError = (error: unknown): DriverError =>
+  typeof error === 'object' && error !== null ? (error as DriverError) : {}
 
 /** Whether the error is a violation of a unique key. */
 export const isDuplicateKeyError = (error: unknown): boolean => {
@@ -71,10 +73,12 @@ export const isMissingTableError = (error: unknown): boolean => {
 }
 
 export const isMissingColumnError = (error: unknown): boolean =>
-  asDriverError(error).code === 'ER_BAD_FIELD_ERROR' || asDriverError(error).message?.startsWith('no such column') === true
+  asDriverError(error).code === 'ER_BAD_FIELD_ERROR' ||
+  asDriverError(error).message?.startsWith('no such column') === true
 
 /** Whether the error means that the database user lacks a privilege on a table. */
-export const isTableAccessDenied = (error: unknown): boolean => asDriverError(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
+export const isTableAccessDenied = (error: unknown): boolean =>
+  asDriverError(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
 
 /**
  * Whether the error is a deadlock, a lock timeout or a Galera certification failure. The whole transaction can then be
@@ -168,7 +172,9 @@ export function buildBulkUpdateSql(
 export function lockRow<D, T extends keyof D, Row extends Lockable>(db: Reader, query: SelectQueryBuilder<D, T, Row>) {
   if (!isDatabaseServer(db)) return query
   const writer = db as Writer
-  return inCluster(db) && writer.isTransaction ? query.forUpdate().withPlugin(replicateRowLocks(writer)) : query.forUpdate()
+  return inCluster(db) && writer.isTransaction
+    ? query.forUpdate().withPlugin(replicateRowLocks(writer))
+    : query.forUpdate()
 }
 
 /**

@@ -35,7 +35,8 @@ type TableSize = {table: string; rows: number}
 export type DatabaseSize = {bytes: number; tables: TableSize[]}
 
 /** The size of the database on disk, and roughly how many rows each table has. No rows are counted for this. */
-export const databaseSize = (db: Reader): Promise<DatabaseSize> => (isDatabaseServer(db) ? serverSize(db) : embeddedSize(db))
+export const databaseSize = (db: Reader): Promise<DatabaseSize> =>
+  isDatabaseServer(db) ? serverSize(db) : embeddedSize(db)
 
 async function serverSize(db: Reader): Promise<DatabaseSize> {
   const {rows} = await sql<{name: string; estimate: number | string | null; bytes: number | string | null}>`

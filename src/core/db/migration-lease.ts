@@ -25,7 +25,8 @@ export async function withMigrationLease<T>(
   const wait = () => announce().then(() => pause(500))
   for (;;) {
     const lock = await acquireProcessLock(db)
-    if (lock !== 'busy') return withLeaseRow(db, act, {leaseMs, wait, isAlone: lock !== null}).finally(() => lock?.close())
+    if (lock !== 'busy')
+      return withLeaseRow(db, act, {leaseMs, wait, isAlone: lock !== null}).finally(() => lock?.close())
     await wait()
   }
 }
@@ -36,7 +37,11 @@ export async function withMigrationLease<T>(
  */
 type LeaseOptions = {leaseMs: number; wait(): Promise<void>; isAlone: boolean}
 
-async function withLeaseRow<T>(db: Kysely<Database>, act: (renew: RenewLease) => Promise<T>, terms: LeaseOptions): Promise<T> {
+async function withLeaseRow<T>(
+  db: Kysely<Database>,
+  act: (renew: RenewLease) => Promise<T>,
+  terms: LeaseOptions,
+): Promise<T> {
   const {leaseMs, isAlone} = terms
   const owner = newId()
   const until = () => new Date(Date.now() + leaseMs).toISOString()

@@ -100,7 +100,9 @@ const migrationExtension = extname(import.meta.url)
 /** Lists the names of all migrations in order. A name is the file name without its extension. */
 const migrationNames = (): string[] =>
   readdirSync(folder)
-    .flatMap((file) => (/^\d{4}-/.test(file) && extname(file) === migrationExtension ? basename(file, migrationExtension) : []))
+    .flatMap((file) =>
+      /^\d{4}-/.test(file) && extname(file) === migrationExtension ? basename(file, migrationExtension) : [],
+    )
     .sort()
 
 /** Lists the migrations that have been applied, in order. */

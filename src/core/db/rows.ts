@@ -15,7 +15,12 @@ export const rowById = <T extends TableName>(db: Reader, table: T, id: string) =
     .executeTakeFirst() as Promise<Database[T] | undefined>
 
 /** Updates a locked row and increments its version, if it has one. The caller must record the audit event. */
-export const updateRow = <T extends TableName>(db: Writer, table: T, row: {id: string}, changes: Partial<Database[T]>) =>
+export const updateRow = <T extends TableName>(
+  db: Writer,
+  table: T,
+  row: {id: string},
+  changes: Partial<Database[T]>,
+) =>
   anyTable(db)
     .updateTable(table as 'any')
     .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})

@@ -13,7 +13,10 @@ export const inSnapshot = <T>(
   act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>,
 ): Promise<T> => (isDatabaseServer(db) ? inServerSnapshot(db, act) : inEmbeddedSnapshot(db, act))
 
-async function inServerSnapshot<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>) {
+async function inServerSnapshot<T>(
+  db: Kysely<Database>,
+  act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>,
+) {
   return db
     .withoutPlugins()
     .connection()
@@ -42,7 +45,10 @@ export async function findSqliteFile(db: Kysely<Database>): Promise<string> {
 
 const yieldAfterRows = 200
 
-async function inEmbeddedSnapshot<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>) {
+async function inEmbeddedSnapshot<T>(
+  db: Kysely<Database>,
+  act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>,
+) {
   const reader = new DatabaseSync(await findSqliteFile(db), {readOnly: true})
   try {
     reader.exec('begin')

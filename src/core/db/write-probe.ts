@@ -2,7 +2,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import type {Database} from './database.ts'
-import {isLockConflictError, isDatabaseServer} from './dialect.ts'
+import {isDatabaseServer, isLockConflictError} from './dialect.ts'
 
 const recheckMs = 5000
 const probeTimeoutMs = 3000

@@ -9,7 +9,11 @@ const placeholderPattern = /\{\{\s*([\w.]+)\s*(?:,\s*(\w+)\s*)?\}\}/
  * Compiles a message into a function that fills in its values. Returns null if the message needs more than simple
  * placeholders, such as a reference to another message.
  */
-export function compileMessage(text: string, formats: MessageFormatters, missing: (name: string) => string): CompiledMessage | null {
+export function compileMessage(
+  text: string,
+  formats: MessageFormatters,
+  missing: (name: string) => string,
+): CompiledMessage | null {
   const pieces = text.split(new RegExp(placeholderPattern, 'g'))
   const literals = pieces.filter((_, at) => at % 3 === 0)
   if (literals.some((word) => word.includes('{{') || word.includes('$t('))) return null

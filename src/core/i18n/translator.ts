@@ -4,7 +4,7 @@ import {basename, join} from 'node:path'
 import {createInstance} from 'i18next'
 import {once} from '#lib'
 import {formatBaht, formatDay, formatInstant, formatMonth, formatNumber, type Lang} from '#thai'
-import {type MessageFormatters, type CompiledMessage, compileMessage} from './phrase.ts'
+import {type CompiledMessage, compileMessage, type MessageFormatters} from './phrase.ts'
 
 export type {Lang}
 export const langs: readonly Lang[] = ['th', 'en']

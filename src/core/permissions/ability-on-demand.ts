@@ -1,7 +1,7 @@
 // CASL indexes all rules of an ability at once, which takes 50 kB per user. A session needs few of the rules, so they
 // are passed to CASL lazily, by action and subject.
 import {createMongoAbility, detectSubjectType, type ForcedSubject, type MongoAbility} from '@casl/ability'
-import {type ConditionSource, rowMatchesCondition, parsePermissionCondition} from './conditions.ts'
+import {type ConditionSource, parsePermissionCondition, rowMatchesCondition} from './conditions.ts'
 
 export type UntypedAbility = MongoAbility<[string, string | ForcedSubject<string>]>
 type Rules = ReturnType<UntypedAbility['rulesFor']>
@@ -25,7 +25,9 @@ let nextPermissionIndex = 0
  * short array.
  */
 function getPermissionIndex(action: string, subject: string): number {
-  return permissionIndexes.getOrInsertComputed(subject, () => new Map()).getOrInsertComputed(action, () => nextPermissionIndex++)
+  return permissionIndexes
+    .getOrInsertComputed(subject, () => new Map())
+    .getOrInsertComputed(action, () => nextPermissionIndex++)
 }
 
 /** A replacement for CASL's ability that gives the same results, but indexes rules only when they are first needed. */
@@ -44,7 +46,9 @@ export class AbilityOnDemand {
   }
 
   #find(action: string, subject: string): Rules {
-    const own = this.rules.filter((rule) => matchesName(rule.subject, subject, 'all') && matchesName(rule.action, action, 'manage'))
+    const own = this.rules.filter(
+      (rule) => matchesName(rule.subject, subject, 'all') && matchesName(rule.action, action, 'manage'),
+    )
     if (own.length === 0) return none
     // Remove duplicates, because CASL lists a rule once for each of its matching actions.
     return [...new Set(createMongoAbility<UntypedAbility>(own, {conditionsMatcher}).possibleRulesFor(action, subject))]

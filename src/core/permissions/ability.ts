@@ -68,7 +68,12 @@ export type UnitsByScope = Map<string, string[]>
 /** The key under which `UnitsByScope` holds the province of a role assignment. */
 export const grantProvinceKey = (grantId: string): string => `province of ${grantId}`
 
-export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: UnitsByScope, ties: ActorLinks = {}): Ability {
+export function buildAbility(
+  definitions: DefineAbilities[],
+  actor: Actor,
+  reach: UnitsByScope,
+  ties: ActorLinks = {},
+): Ability {
   const {can, cannot, rules} = new AbilityBuilder<UntypedAbility>(createMongoAbility)
   const granted = (wanted: Role[]) => actor.grants.filter((grant) => wanted.includes(grant.role))
   const unitLists = new Map<string, string[]>()
@@ -95,7 +100,9 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
       actor.mandates.map((mandate) => ({
         mandate,
         units: mandate.agencyIds.flatMap((unitId) => reach.get(mandateAgencyKey(mandate, unitId)) ?? []),
-        provinces: mandate.agencyIds.flatMap((unitId) => reach.get(grantProvinceKey(mandateAgencyKey(mandate, unitId))) ?? []),
+        provinces: mandate.agencyIds.flatMap(
+          (unitId) => reach.get(grantProvinceKey(mandateAgencyKey(mandate, unitId))) ?? [],
+        ),
       })),
   }
   // Anyone who can run a command on this machine already has the database and its keys. The audit trail names the

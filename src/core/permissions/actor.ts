@@ -56,7 +56,14 @@ export type Actor = {
 export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
-export const anonymousActor: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
+export const anonymousActor: Actor = {
+  kind: 'nobody',
+  accountId: null,
+  name: '-',
+  officialId: null,
+  grants: [],
+  mandates: [],
+}
 
 /** The actor of background work, such as nightly checks. */
 export const systemActor: Actor = {

@@ -4,7 +4,7 @@ import {sql} from 'kysely'
 import {createObjectCache} from '#lib'
 import {joinSqlConditions, type SqlCondition} from '../db/sql-condition.ts'
 import type {Ability, Action, Subject} from './ability.ts'
-import {sqlTrue, type ConditionSource, sqlFalse, parsePermissionCondition, conditionToSql} from './conditions.ts'
+import {type ConditionSource, conditionToSql, parsePermissionCondition, sqlFalse, sqlTrue} from './conditions.ts'
 
 /**
  * The rows of `alias` on which the ability allows the action (or allows it for one field). As in CASL, later rules
@@ -21,7 +21,9 @@ export function visible<S extends Subject>(
   let rows = sqlFalse
   for (const rule of rules) {
     if (rule.inverted && rule.fields && field === undefined) continue
-    const condition = rule.conditions ? conditionToSql(parsePermissionCondition(rule.conditions as ConditionSource), alias) : sqlTrue
+    const condition = rule.conditions
+      ? conditionToSql(parsePermissionCondition(rule.conditions as ConditionSource), alias)
+      : sqlTrue
     if (rule.inverted) rows = rows === sqlFalse ? sqlFalse : joinSqlConditions('and not', [rows, condition])
     else rows = rows === sqlFalse || condition === sqlTrue ? condition : joinSqlConditions('or', [rows, condition])
   }
@@ -94,7 +96,9 @@ export function canOnMatchingRows<S extends Subject>(
   known: Readonly<Record<string, string>>,
   field?: string,
 ): boolean {
-  const reached = cachedPermittedValues(ability, `${action} ${subject} ${field}`, () => findPermittedValues(ability, action, subject, field))
+  const reached = cachedPermittedValues(ability, `${action} ${subject} ${field}`, () =>
+    findPermittedValues(ability, action, subject, field),
+  )
   if (reached === 'all') return true
   let any = false
   for (const [field, values] of reached) {

@@ -1,6 +1,12 @@
 // Tells a duty that is overdue from one that was done late. Both have the outcome `breached`.
 import type {Day} from '#thai'
-import {type RuleCondition, evaluateConditionWith, isParameter, type RuleComparison, listRuleComparisons} from './condition.ts'
+import {
+  evaluateConditionWith,
+  isParameter,
+  listRuleComparisons,
+  type RuleComparison,
+  type RuleCondition,
+} from './condition.ts'
 import type {Evaluation, EvaluationReason} from './evaluation.ts'
 import type {Rule, RuleVersion} from './rule.ts'
 import type {Facts, RecordedFactValue} from './subject.ts'
@@ -39,7 +45,11 @@ export function breachState(
  * Returns one failed comparison for each act that is dated past its limit and is not among the `stated` values. A rule's
  * sentence often leaves these dates out, because the same sentence describes an act that is still overdue.
  */
-export function listUnstatedLateDates(rule: Rule, evaluation: Breach, stated: readonly RecordedFactValue[]): EvaluationReason[] {
+export function listUnstatedLateDates(
+  rule: Rule,
+  evaluation: Breach,
+  stated: readonly RecordedFactValue[],
+): EvaluationReason[] {
   const version = breachedVersion(rule, evaluation)
   if (!version || evaluation.dueOn === null) return []
   const isLateAct = ({reason}: Failure) => reason.fact in rule.subject.facts && dateLimits.includes(reason.operator)
@@ -62,7 +72,10 @@ const breachedVersion = ({versions}: Rule, {outcome, version}: Breach): RuleVers
   outcome === 'breached' ? versions.find(({from}) => from === version) : undefined
 
 /** The comparisons of `requires` that are false. The reasons list those of `applies` first. */
-function failedComparisons({applies, requires}: RuleVersion, reasons: readonly EvaluationReason[]): Map<RuleComparison, EvaluationReason> {
+function failedComparisons(
+  {applies, requires}: RuleVersion,
+  reasons: readonly EvaluationReason[],
+): Map<RuleComparison, EvaluationReason> {
   const offset = applies ? listRuleComparisons(applies).length : 0
   return new Map(
     listRuleComparisons(requires).flatMap((leaf, index) => {

@@ -7,7 +7,13 @@ import type {RecordedFactValue} from './subject.ts'
  * One comparison that contributed to a rule's outcome. `holds` is null if it depends on an unrecorded fact, and an
  * unrecorded value appears as null.
  */
-export type EvaluationReason = {fact: string; operator: string; expected: RecordedFactValue; actual: RecordedFactValue; holds: boolean | null}
+export type EvaluationReason = {
+  fact: string
+  operator: string
+  expected: RecordedFactValue
+  actual: RecordedFactValue
+  holds: boolean | null
+}
 
 /**
  * Why a result is undecided: facts that are not recorded, and Gregorian years without a holiday table. Otherwise both

@@ -4,71 +4,78 @@ export {breachState} from './breach-state.ts'
 export {
   CatalogueError,
   type CatalogueProblem,
+  createProblemReporter,
   findClosestName,
   type ReportCatalogueProblem,
-  createProblemReporter,
 } from './catalogue-problem.ts'
 export {
-  type TermArgument,
-  type RuleCondition,
-  listReferencedFacts,
   evaluateConditionWith,
+  type FactReference,
   isParameter,
   isReference,
-  type RuleComparison,
+  listReferencedFacts,
   listRuleComparisons,
   type Operand,
-  type FactReference,
+  type RuleComparison,
+  type RuleCondition,
   type RuleDateStep,
+  type TermArgument,
 } from './condition.ts'
 export {percentRoundedDown} from './decimal.ts'
-export type {Evaluation, MissingRuleData, EvaluationReason} from './evaluation.ts'
+export type {Evaluation, EvaluationReason, MissingRuleData} from './evaluation.ts'
 export type {LawNumbers} from './law-numbers.ts'
 export {type Occurrence, occurrenceFacts} from './occurrence.ts'
 export {
-  ruleAuthorities,
   type Certainty,
   casesSchema,
-  ruleCertainties,
-  listVersionConditions,
   isUnconfirmedCertainty,
+  listVersionConditions,
+  listVersionDateSteps,
   type Outcome,
-  ruleOutcomes,
-  type RuleParameters,
   type Rule,
   type RuleCase,
   type RuleFile,
-  ruleSchema,
+  type RuleParameters,
   type RuleSentence,
-  type Severity,
-  ruleSeverities,
-  listVersionDateSteps,
   type RuleVersion,
+  ruleAuthorities,
+  ruleCertainties,
+  ruleOutcomes,
+  ruleSchema,
+  ruleSeverities,
+  type Severity,
 } from './rule.ts'
 export {
-  readFilteredBatch,
-  type ResolvingFormContext,
+  type FactChangeDate,
   type ResolvingForm,
+  type ResolvingFormContext,
   type RuleRecord,
   type RuleSubject,
-  type FactChangeDate,
+  readFilteredBatch,
 } from './rule-subject.ts'
-export {findStatedDeadline, selectRuleSentence, sentencePlaceholderPattern, formatFactValue, isSameComparison, formatResultSentence} from './sentence.ts'
+export {
+  findStatedDeadline,
+  formatFactValue,
+  formatResultSentence,
+  isSameComparison,
+  selectRuleSentence,
+  sentencePlaceholderPattern,
+} from './sentence.ts'
 export {reportSchemaIssues} from './shape-problems.ts'
 export {
-  type TermArgumentValues,
   type Bilingual,
-  subjectMetadataKeys,
   type Fact,
   type Facts,
   type FactType,
-  findFactDeclaration,
-  type RecordedFactValue,
-  isNullableFact,
-  type Subject,
-  type RuleTerm,
-  type TermParam,
   type FactValue,
+  findFactDeclaration,
+  isNullableFact,
   listAllowedFactValues,
+  type RecordedFactValue,
+  type RuleTerm,
+  type Subject,
+  subjectMetadataKeys,
+  type TermArgumentValues,
+  type TermParam,
 } from './subject.ts'
 export {builtInTerms} from './terms.ts'

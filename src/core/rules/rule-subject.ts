@@ -1,7 +1,7 @@
 // The interface through which a module supplies its records to the compliance rules.
 
 import type {Expression} from 'kysely'
-import type {Ability, RecordBatch, Caller, Deps, EventFilter, Permissions, Reader, RecordedEvent, Role} from '#core'
+import type {Ability, Caller, Deps, EventFilter, Permissions, Reader, RecordBatch, RecordedEvent, Role} from '#core'
 import type {Day} from '#thai'
 import type {Occurrence} from './occurrence.ts'
 import type {Facts, Subject} from './subject.ts'

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {type Day, isDay} from '#thai'
 import type {RuleCondition, RuleDateStep} from './condition.ts'
-import type {Bilingual, Subject, RuleTerm} from './subject.ts'
+import type {Bilingual, RuleTerm, Subject} from './subject.ts'
 
 export const ruleAuthorities = [
   'comptroller-general',
@@ -165,8 +165,14 @@ export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {
 
 /** Lists all conditions of a rule version, including the `when` conditions of its dates. */
 export const listVersionConditions = (version: RuleVersion): RuleCondition[] =>
-  [version.applies, version.requires, version.tooLateWhen, ...listVersionDateSteps(version).map((step) => step.when)].filter(
-    (condition): condition is RuleCondition => condition != null,
-  )
+  [
+    version.applies,
+    version.requires,
+    version.tooLateWhen,
+    ...listVersionDateSteps(version).map((step) => step.when),
+  ].filter((condition): condition is RuleCondition => condition != null)
 
-export const listVersionDateSteps = (version: RuleVersion): readonly RuleDateStep[] => [...version.dueOn, ...version.nextOn]
+export const listVersionDateSteps = (version: RuleVersion): readonly RuleDateStep[] => [
+  ...version.dueOn,
+  ...version.nextOn,
+]

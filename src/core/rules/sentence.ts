@@ -21,8 +21,12 @@ export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: L
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
   const template = selectRuleSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
   const factNamed = (name: string) => findFactDeclaration(rule.subject, name.replace(/^expected\./, ''))
-  const sentence = template.replace(sentencePlaceholderPattern, (_, name: string) => formatFactValue(resolvePlaceholder(name, evaluation), lang, factNamed(name)))
-  const stated = [...template.matchAll(sentencePlaceholderPattern)].map(([, name = '']) => resolvePlaceholder(name, evaluation))
+  const sentence = template.replace(sentencePlaceholderPattern, (_, name: string) =>
+    formatFactValue(resolvePlaceholder(name, evaluation), lang, factNamed(name)),
+  )
+  const stated = [...template.matchAll(sentencePlaceholderPattern)].map(([, name = '']) =>
+    resolvePlaceholder(name, evaluation),
+  )
   const lateDates = listUnstatedLateDates(rule, evaluation, stated).map(({fact, actual}) => {
     const label = (factNamed(fact)?.label[lang] ?? fact).replace(/^./, (initial) => initial.toUpperCase())
     return translator(lang)('rules.sentence.actDate', {label, day: formatFactValue(actual, lang)})
@@ -38,7 +42,9 @@ export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | nu
   const {outcome, dueOn, version, reasons} = evaluation
   const hasSteps = rule.versions.some((each) => each.from === version && each.dueOn.length > 1)
   if (outcome !== 'breached' || dueOn === null || !hasSteps) return dueOn
-  const names = [...selectRuleSentence(rule.sentences.breached, evaluation).th.matchAll(sentencePlaceholderPattern)].map(([, name]) => name)
+  const names = [
+    ...selectRuleSentence(rule.sentences.breached, evaluation).th.matchAll(sentencePlaceholderPattern),
+  ].map(([, name]) => name)
   const limit = reasons.find(
     ({fact, operator, holds}) => operator === 'onOrBefore' && holds === false && names.includes(`expected.${fact}`),
   )?.expected
@@ -56,8 +62,10 @@ const hasExpectedResult = (wanted: ExpectedComparison, reasons: readonly Evaluat
   reasons.find((reason) => isSameComparison(wanted, reason))?.holds === wanted.holds
 
 /** Whether two comparisons have the same fact and operator. */
-export const isSameComparison = (left: Pick<RuleComparison, 'fact' | 'operator'>, right: Pick<RuleComparison, 'fact' | 'operator'>): boolean =>
-  left.fact === right.fact && left.operator === right.operator
+export const isSameComparison = (
+  left: Pick<RuleComparison, 'fact' | 'operator'>,
+  right: Pick<RuleComparison, 'fact' | 'operator'>,
+): boolean => left.fact === right.fact && left.operator === right.operator
 
 function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): string {
   const t = translator(lang)

@@ -1,6 +1,6 @@
 // Each event carries a MAC, so whoever has the database but not the keys can neither alter nor forge one.
 import {createHmac, createSecretKey, type KeyObject} from 'node:crypto'
-import {createObjectCache, type Keys, derivePurposeKey} from '#lib'
+import {createObjectCache, derivePurposeKey, type Keys} from '#lib'
 import type {EventTable} from './tables.ts'
 
 const nullMarker = '\x01'

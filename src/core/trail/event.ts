@@ -41,7 +41,8 @@ export type Event = {
 }
 
 /** Whether an event type records only read access, such as viewing, exporting or printing. */
-export const isReadAccessEvent = (type: string): boolean => /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
+export const isReadAccessEvent = (type: string): boolean =>
+  /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
 
 /** Event types, besides read access, that are still allowed while the system clock is suspected to be wrong. */
 const clockIndependentTypes = [
@@ -54,4 +55,5 @@ const clockIndependentTypes = [
   /^(backup|health)\./,
 ]
 
-export const isClockIndependentEvent = (type: string): boolean => isReadAccessEvent(type) || clockIndependentTypes.some((types) => types.test(type))
+export const isClockIndependentEvent = (type: string): boolean =>
+  isReadAccessEvent(type) || clockIndependentTypes.some((types) => types.test(type))

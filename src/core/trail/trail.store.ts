@@ -1,15 +1,16 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
 
 import {hash} from 'node:crypto'
-import {type Keys, newId, readJson, pooledRandomBytes} from '#lib'
+import {type Keys, newId, pooledRandomBytes, readJson} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {columnContains} from '../db/dialect.ts'
 import type {NewEvent} from './event.ts'
-import {serialiseEvent, eventMac} from './event-mac.ts'
+import {eventMac, serialiseEvent} from './event-mac.ts'
 import type {EventTable} from './tables.ts'
 
-export type EventOrigin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'> & Pick<Payload, 'storyAt'>
+export type EventOrigin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'> &
+  Pick<Payload, 'storyAt'>
 
 /** Appends events with their payloads; returns the event rows. */
 export async function appendEvents(

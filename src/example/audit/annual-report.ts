@@ -10,7 +10,7 @@ import {
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
 import {runnerOnDate} from '../acting.ts'
-import type {DatedStep} from './engagement-deeds.ts'
+import type {DatedStep} from './engagement-scenario.ts'
 import {annualReportText as text} from './texts/index.ts'
 import {seedTortCases} from './torts.ts'
 

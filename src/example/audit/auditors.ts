@@ -11,12 +11,12 @@ import {
 } from '#modules/audit/planning/auditor/auditor.actions.ts'
 import {recordAuditorAbsence} from '#modules/audit/planning/schedule/leave.actions.ts'
 import {findUnitByName} from '#modules/personnel'
-import {loadActorByUsername, confirmGrant, grantRole, createAccount} from '#services/accounts'
+import {confirmGrant, createAccount, grantRole, loadActorByUsername} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runnerOnDate, buildDemoCaller} from '../acting.ts'
+import {buildDemoCaller, runnerOnDate} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {agencies as audited} from './audited-agencies.ts'
-import type {AgencyRespondents} from './engagement-deeds.ts'
+import type {AgencyRespondents} from './engagement-scenario.ts'
 import {auditorsText as text} from './texts/index.ts'
 
 export async function seedAuditors(deps: Deps): Promise<void> {

@@ -10,8 +10,13 @@ import {listFindingResponses} from '#modules/audit/follow-up/finding/follow-up/f
 import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
 import {recordUrgentReport} from '#modules/audit/follow-up/finding/urgent/urgent.actions.ts'
 import {addDays} from '#thai'
-import {formatMeetingAttendees, offsetLetterNumber, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
-import {addAuditorReplyStep, addFindingRevisionSteps} from './engagement-heard.ts'
+import {addAuditorReplyStep, addFindingRevisionSteps} from './engagement-replies.ts'
+import {
+  type EngagementScenario,
+  formatMeetingAttendees,
+  lockScenarioEngagement,
+  offsetLetterNumber,
+} from './engagement-scenario.ts'
 import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'

@@ -3,14 +3,18 @@
 
 import {endFieldwork, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {recordAuditMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
-import {requestDocuments, deliverRequestedDocuments, recordDelivery} from '#modules/audit/fieldwork/request/document-request.actions.ts'
+import {
+  deliverRequestedDocuments,
+  recordDelivery,
+  requestDocuments,
+} from '#modules/audit/fieldwork/request/document-request.actions.ts'
 import {listDocumentRequests} from '#modules/audit/fieldwork/request/document-request.store.ts'
 import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.ts'
-import {formatMeetingAttendees, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
 import {addFindingDraftSteps} from './engagement-drafts.ts'
 import {addLedgerTestStep} from './engagement-ledger.ts'
 import {addControlTestStep} from './engagement-matrix.ts'
 import {addWorkingPaper, type DemoPaper} from './engagement-paper.ts'
+import {type EngagementScenario, formatMeetingAttendees, lockScenarioEngagement} from './engagement-scenario.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
@@ -62,8 +66,10 @@ function addDocumentRequestSteps(scenario: EngagementScenario, {what, on, dueOn,
     return requestDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
   })
   if (deliveredOn === null) return
-  const row = async (db: Parameters<typeof listDocumentRequests>[0], ability: Parameters<typeof listDocumentRequests>[1]) =>
-    (await listDocumentRequests(db, ability, ids.engagement)).find((each) => each.what === what)
+  const row = async (
+    db: Parameters<typeof listDocumentRequests>[0],
+    ability: Parameters<typeof listDocumentRequests>[1],
+  ) => (await listDocumentRequests(db, ability, ids.engagement)).find((each) => each.what === what)
   if (desk.contact)
     put(deliveredOn, desk.contact, async (tx) => {
       const found = await row(tx.db, tx.ability)

@@ -3,12 +3,16 @@
 import type {Tx} from '#core'
 import {selectEngagementFindings} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
 import {loadStarterEntries} from '#modules/audit/fieldwork/matrix/library/library.ts'
-import {addMatrixRow, linkFindingToMatrixRow, recordControlTestResult} from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
+import {
+  addMatrixRow,
+  linkFindingToMatrixRow,
+  recordControlTestResult,
+} from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
 import {loadEngagementMatrix} from '#modules/audit/fieldwork/matrix/matrix.store.ts'
 import {isTestResultInDoubt, pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
-import type {EngagementScenario} from './engagement-deeds.ts'
 import type {DemoWorkProgrammeName} from './engagement-kits.ts'
+import type {EngagementScenario} from './engagement-scenario.ts'
 import {matrixText} from './texts/engagements.ts'
 
 /**
@@ -63,7 +67,11 @@ export async function seedControlMatrix(tx: Tx, {story, ids}: EngagementScenario
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
     const row = loadStarterEntries().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
-    const labels = {...pickMatrixRowContent(row), ...matrixText.rewordStartingRow(starting), ...(result === 'none' && noControl)}
+    const labels = {
+      ...pickMatrixRowContent(row),
+      ...matrixText.rewordStartingRow(starting),
+      ...(result === 'none' && noControl),
+    }
     const procedures = ids.procedures.slice(at, at + 1)
     ids.risks.push(await addMatrixRow(tx, ids.engagement, {...labels, procedures, version: 0}))
   }
@@ -78,7 +86,11 @@ export async function reassessControls(tx: Tx, {ids}: EngagementScenario): Promi
   for (const row of await loadEngagementMatrix(tx.db, ids.engagement))
     if (isTestResultInDoubt(row, findings)) {
       const {resultNote, version} = row
-      await recordControlTestResult(tx, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
+      await recordControlTestResult(tx, ids.engagement, row.id, {
+        result: 'failed',
+        resultNote: resultNote ?? '',
+        version,
+      })
     }
 }
 
@@ -97,6 +109,9 @@ export function addControlTestStep({story, ids, kit, put, reaches}: EngagementSc
       if (result !== 'none') await recordControlTestResult(tx, ids.engagement, id, {result, resultNote, version})
     }
     for (const [at, {paper}] of story.findings.entries())
-      await linkFindingToMatrixRow(tx, ids.engagement, {rowId: ids.risks[paper] ?? '', findingId: ids.findings[at] ?? ''})
+      await linkFindingToMatrixRow(tx, ids.engagement, {
+        rowId: ids.risks[paper] ?? '',
+        findingId: ids.findings[at] ?? '',
+      })
   })
 }

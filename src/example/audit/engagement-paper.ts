@@ -14,9 +14,9 @@ import {
 import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import {createWorkingPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {listReviewNotes, workingPapers} from '#modules/audit/fieldwork/paper/working-paper.store.ts'
-import type {EngagementScenario} from './engagement-deeds.ts'
-import {attachDeliveredEvidence} from './engagement-heard.ts'
 import type {DemoProcedure} from './engagement-kit.ts'
+import {attachDeliveredEvidence} from './engagement-replies.ts'
+import type {EngagementScenario} from './engagement-scenario.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
@@ -101,7 +101,11 @@ async function fillSampleTestSheet(tx: Tx, {ids}: EngagementScenario, at: number
 
 type ReviewNoteOptions = {day: number; preparer: string; reviewer: string; clears: boolean}
 
-function addReviewNoteSteps({ids, put}: EngagementScenario, id: () => string, {day, preparer, reviewer, clears}: ReviewNoteOptions): void {
+function addReviewNoteSteps(
+  {ids, put}: EngagementScenario,
+  id: () => string,
+  {day, preparer, reviewer, clears}: ReviewNoteOptions,
+): void {
   const note = workText.papers.reviewNote
   put(day, reviewer, (tx) => addReviewNote(tx, ids.engagement, id(), {note}))
   if (!clears) return

@@ -9,9 +9,13 @@ import {
 import {listEngagementObjectives} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.actions.ts'
-import {proposeEngagementReport, saveReportOrder, saveEngagementReport} from '#modules/audit/fieldwork/report/report.actions.ts'
+import {
+  proposeEngagementReport,
+  saveEngagementReport,
+  saveReportOrder,
+} from '#modules/audit/fieldwork/report/report.actions.ts'
 import {draftOrderFromFinding} from '#modules/audit/fieldwork/report/report.ts'
-import {requestFindingExtension, reportFindingProgress} from '#modules/audit/follow-up/auditee/response.actions.ts'
+import {reportFindingProgress, requestFindingExtension} from '#modules/audit/follow-up/auditee/response.actions.ts'
 import {findings, listEngagementFindings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {
   closeFinding,
@@ -22,8 +26,13 @@ import {
 import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays} from '#thai'
-import {specialAuditKind, offsetLetterNumber, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
 import {draftReportOffsetDays} from './engagement-drafts.ts'
+import {
+  type EngagementScenario,
+  lockScenarioEngagement,
+  offsetLetterNumber,
+  specialAuditKind,
+} from './engagement-scenario.ts'
 import type {FindingStep} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
@@ -54,17 +63,31 @@ export function addFinalReportSteps(scenario: EngagementScenario): void {
       const {version} = await lockScenarioEngagement(tx, scenario)
       await concludeEngagement(tx, ids.engagement, {conclusion: story.conclusion ?? '', version})
     }
-    await saveEngagementReport(tx, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
+    await saveEngagementReport(tx, ids.engagement, {
+      summary: story.conclusion ?? '',
+      rating: story.rating ?? null,
+      version: 0,
+    })
     const [first] = await listEngagementFindings(tx.db, ids.engagement)
     if (story.order && first)
-      await saveReportOrder(tx, ids.engagement, {...draftOrderFromFinding(first, null, tx.today), what: story.order}, null)
+      await saveReportOrder(
+        tx,
+        ids.engagement,
+        {...draftOrderFromFinding(first, null, tx.today), what: story.order},
+        null,
+      )
   })
   put(reportOffsetDays, 'chief-auditor', async (tx, deps) => {
     ids.report = await proposeEngagementReport(tx, deps, ids.engagement, {route: 'governor', note: null})
   })
   if (!consulting && !scenario.reaches('follow-up')) return
   put(reportOffsetDays + 5, 'governor', (tx, deps) =>
-    signApprovalRequest(tx, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
+    signApprovalRequest(tx, deps, ids.report, {
+      outcome: story.order ? 'order' : 'note',
+      words: null,
+      returnTo: null,
+      version: 1,
+    }),
   )
   put(reportOffsetDays + 9, 'auditor', (tx, deps) =>
     recordDistribution(tx, deps, ids.engagement, 'report', {

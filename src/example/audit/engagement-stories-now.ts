@@ -1,12 +1,12 @@
 // Engagements of this year's plan that have begun.
 
 import {addDays, type Day, fiscalYearOf} from '#thai'
+import {demoAuditableAreas, demoPlanItems} from './auditable-areas.ts'
 import {agencies} from './audited-agencies.ts'
 import * as f from './engagement-findings.ts'
 import type {DemoEngagement} from './engagement-story.ts'
 import {planInForceOn} from './planning.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
-import {demoPlanItems, demoAuditableAreas} from './things.ts'
 
 /**
  * Returns this year's example engagements. An engagement whose fieldwork would begin before the plan's approval becomes

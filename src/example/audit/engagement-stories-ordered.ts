@@ -1,6 +1,6 @@
 // Example engagements ordered outside the plan: audits of the treasury office (whose staff have demo accounts), a
 // consulting engagement, and an audit after a complaint.
-import type {DemoFinding, DemoEngagement} from './engagement-story.ts'
+import type {DemoEngagement, DemoFinding} from './engagement-story.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
 
 /** The content of a finding, without its response and follow-up. */

@@ -4,17 +4,28 @@ import type {Deps} from '#core'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {annualReportSteps} from './annual-report.ts'
-import {seedAgencyHeads, respondentsByAgency} from './auditors.ts'
-import {addEngagementPlanningSteps} from './engagement-begun.ts'
-import {type DatedStep, specialAuditKind, type EngagementScenario, createEngagementScenario} from './engagement-deeds.ts'
+import {respondentsByAgency, seedAgencyHeads} from './auditors.ts'
 import {addDraftReportSteps} from './engagement-drafts.ts'
 import {addFieldworkSteps} from './engagement-fieldwork.ts'
-import {addConsultingSteps, addEngagementCancellationStep, addEngagementClosingStep, addFindingFollowUpSteps, addFinalReportSteps} from './engagement-reported.ts'
+import {addEngagementPlanningSteps} from './engagement-planning.ts'
+import {
+  addConsultingSteps,
+  addEngagementCancellationStep,
+  addEngagementClosingStep,
+  addFinalReportSteps,
+  addFindingFollowUpSteps,
+} from './engagement-reported.ts'
+import {
+  createEngagementScenario,
+  type DatedStep,
+  type EngagementScenario,
+  specialAuditKind,
+} from './engagement-scenario.ts'
 import {currentYearEngagements} from './engagement-stories-now.ts'
 import {specialOrderEngagements} from './engagement-stories-ordered.ts'
 import {pastYearEngagements} from './engagement-stories-past.ts'
-import {seedProcedureLibrary, seedExternalFindings} from './other-findings.ts'
-import {planReductionStep, planInForceOn} from './planning.ts'
+import {seedExternalFindings, seedProcedureLibrary} from './other-findings.ts'
+import {planInForceOn, planReductionStep} from './planning.ts'
 import {seedExpertReferral, seedTortCases} from './torts.ts'
 
 export async function seedEngagements(deps: Deps): Promise<void> {
@@ -27,12 +38,22 @@ export async function seedEngagements(deps: Deps): Promise<void> {
     auditor: (await loadActorByUsername(deps, 'auditor')).officialId ?? '',
     second: (await loadActorByUsername(deps, 'auditor-2')).officialId ?? '',
   }
-  const steps: DatedStep[] = [...annualReportSteps(deps, year - 2), ...annualReportSteps(deps, year - 1), planReductionStep(deps, year - 1)]
-  for (const [at, story] of [...pastYearEngagements(year), ...currentYearEngagements(today), ...specialOrderEngagements(year)].entries()) {
+  const steps: DatedStep[] = [
+    ...annualReportSteps(deps, year - 2),
+    ...annualReportSteps(deps, year - 1),
+    planReductionStep(deps, year - 1),
+  ]
+  for (const [at, story] of [
+    ...pastYearEngagements(year),
+    ...currentYearEngagements(today),
+    ...specialOrderEngagements(year),
+  ].entries()) {
     // an engagement can be opened only once the plan of its year is approved
     const floor = planInForceOn(story.planned === undefined ? year - 2 : story.year)
     const desk = respondentsByAgency[story.agency] ?? {head: '', contact: ''}
-    addScenarioSteps(createEngagementScenario(deps, story, steps, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
+    addScenarioSteps(
+      createEngagementScenario(deps, story, steps, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}),
+    )
   }
   for (const {does} of steps.toSorted((one, other) => (one.on < other.on ? -1 : one.on > other.on ? 1 : 0)))
     await does()

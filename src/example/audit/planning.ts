@@ -17,17 +17,21 @@ import {
 } from '#modules/audit/planning/long-term-plan/long-term-audit-plan.actions.ts'
 import {
   addAnnualPlanItem,
+  createAnnualPlan,
   draftNextPlanEdition,
   lockDraftAnnualPlan,
-  recordPlanOmission,
-  createAnnualPlan,
   proposePlan,
   publishPlan,
+  recordPlanOmission,
   removeAnnualPlanItem,
 } from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
 import {findAnnualPlanByYear} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
 import {listPlanEditionItems} from '#modules/audit/planning/plan/plan-item.store.ts'
-import {carryRiskScoresForward, concludeRiskAssessment, scoreAuditableArea} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
+import {
+  carryRiskScoresForward,
+  concludeRiskAssessment,
+  scoreAuditableArea,
+} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
 import {addAuditable, copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
 import {listYearAuditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import {findUnitByName} from '#modules/personnel'
@@ -36,11 +40,10 @@ import {recordCurrentStepFromPaper, signApprovalRequest} from '#services/approva
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type AccountRunner, runnerOnDate, hasDateArrived} from '../acting.ts'
-import type {DatedStep} from './engagement-deeds.ts'
+import {type AccountRunner, hasDateArrived, runnerOnDate} from '../acting.ts'
+import {charterText, demoAuditableAreas, demoPlanItems, factorOrder} from './auditable-areas.ts'
+import type {DatedStep} from './engagement-scenario.ts'
 import {planningText as text} from './texts/index.ts'
-import {demoPlanItems, charterText, factorOrder, demoAuditableAreas} from './things.ts'
-
 
 const findAuditUnitId = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
 
@@ -121,7 +124,9 @@ async function seedCharter(deps: Deps, year: number): Promise<void> {
   const approvalRequestId = await act('chief-auditor', (tx, then) =>
     proposeCharter(tx, then, id, {route: 'governor', note: null}),
   )
-  await runnerOnDate(deps, addDays(drafted, 5))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(drafted, 5))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, approvalRequestId, approve),
+  )
   const published = addDays(drafted, 10)
   await runnerOnDate(deps, published)('chief-auditor', (tx) =>
     publishCharter(tx, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
@@ -155,7 +160,9 @@ async function seedLongTermPlan(deps: Deps, year: number): Promise<void> {
     }
     return proposeLongTermPlan(tx, then, id, {route: 'governor', note: null})
   })
-  await runnerOnDate(deps, addDays(day, 6))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(day, 6))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, approvalRequestId, approve),
+  )
 }
 
 /**
@@ -305,7 +312,9 @@ async function seedLatePlan(deps: Deps, year: number): Promise<void> {
   const approvalRequestId = await runnerOnDate(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
-  await runnerOnDate(deps, addDays(due, 2))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(due, 2))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, approvalRequestId, approve),
+  )
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }
 

@@ -2,7 +2,7 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {establishCommittee} from '#modules/committee/committee/committee.actions.ts'
-import {endCommitteeMembership, appointCommitteeMember} from '#modules/committee/committee/member.actions.ts'
+import {appointCommitteeMember, endCommitteeMembership} from '#modules/committee/committee/member.actions.ts'
 import type {NewMember} from '#modules/committee/committee/member.fields.ts'
 import {listCommitteeSeats} from '#modules/committee/committee/member.store.ts'
 import {governorPost, type MemberSource} from '#modules/committee/committee/member.ts'
@@ -37,11 +37,20 @@ type CommitteeInput = {kind: string; name: string; from: Day; letter: string}
  * Establishes a committee and appoints its members.
  * @returns the committee's id
  */
-async function createCommittee({deps, caller, unitId}: SeedContext, {from, ...input}: CommitteeInput, seats: readonly Seat[]) {
+async function createCommittee(
+  {deps, caller, unitId}: SeedContext,
+  {from, ...input}: CommitteeInput,
+  seats: readonly Seat[],
+) {
   const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...input, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
     await transact(deps, caller, (tx) =>
-      appointCommitteeMember(tx, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
+      appointCommitteeMember(
+        tx,
+        id,
+        {way, capacity},
+        {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat},
+      ),
     )
   return id
 }

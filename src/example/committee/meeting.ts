@@ -11,13 +11,13 @@ import {listUnrenderedEnclosures} from '#modules/committee/agenda/papers.store.t
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {listPermittedCommittees} from '#modules/committee/meeting/meeting.store.ts'
 import {replyToNotice, sendMeetingNotice} from '#modules/committee/meeting/notice.actions.ts'
-import {type Seat, listSeatsOnDate} from '#modules/committee/meeting/seat.store.ts'
+import {listSeatsOnDate, type Seat} from '#modules/committee/meeting/seat.store.ts'
 import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
 import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {addResolutionTask, recordDissent, resolveAgendaItem} from '#modules/committee/resolution/resolution.actions.ts'
 import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
-import {closeAgendaItem, saveDiscussionNotes, openAgendaItem} from '#modules/committee/room/item-in-room.actions.ts'
-import {recordMemberArrival, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
+import {closeAgendaItem, openAgendaItem, saveDiscussionNotes} from '#modules/committee/room/item-in-room.actions.ts'
+import {endMeeting, openMeeting, recordMemberArrival} from '#modules/committee/room/room.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
@@ -90,7 +90,12 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
 })
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
-async function onDay<T>({deps, caller}: MeetingContext, day: Day, hour: string, act: (tx: Tx) => Promise<T>): Promise<T> {
+async function onDay<T>(
+  {deps, caller}: MeetingContext,
+  day: Day,
+  hour: string,
+  act: (tx: Tx) => Promise<T>,
+): Promise<T> {
   return transact({...deps, clock: fixedInstantClock(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
@@ -165,7 +170,11 @@ export async function holdMeeting(
 
 type OpenItem = {id: string; itemId: string; there: readonly Seat[]}
 
-async function recordItemOutcome(tx: Tx, {id, itemId, there}: OpenItem, matter: DecidedMatter | undefined): Promise<void> {
+async function recordItemOutcome(
+  tx: Tx,
+  {id, itemId, there}: OpenItem,
+  matter: DecidedMatter | undefined,
+): Promise<void> {
   if (matter?.discussion) await saveDiscussionNotes(tx, id, itemId, {discussion: matter.discussion, version: 2})
   if (!matter?.vote) return closeAgendaItem(tx, id, itemId, 'noted')
   const vote = {
@@ -192,12 +201,16 @@ async function recordItemOutcome(tx: Tx, {id, itemId, there}: OpenItem, matter: 
 async function planOldestMeeting(house: MeetingContext, today: Day): Promise<void> {
   const day = addDays(today, -oldestMeetingDaysAgo)
   const heldOn = firstWorkingDay(day, await holidayCalendar(house.deps.db)) ?? day
-  await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) => planMeeting(tx, meetingInput(house.committeeId, heldOn)))
+  await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) =>
+    planMeeting(tx, meetingInput(house.committeeId, heldOn)),
+  )
 }
 
 async function seedSubCommissionMeetings(house: MeetingContext, today: Day): Promise<void> {
   await planOldestMeeting(house, today)
-  const seats = (await listSeatsOnDate(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
+  const seats = (await listSeatsOnDate(house.deps.db, house.committeeId, addDays(today, -60))).filter(
+    ({counts}) => counts,
+  )
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
   await holdMeeting(
     house,
@@ -304,10 +317,16 @@ export async function minutesDemo(deps: Deps): Promise<void> {
   const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())
-    for (const [at, meeting] of meetings.entries()) await seedMeetingMinutes(deps, caller, meeting, meetings[at + 1] ?? null)
+    for (const [at, meeting] of meetings.entries())
+      await seedMeetingMinutes(deps, caller, meeting, meetings[at + 1] ?? null)
 }
 
-export async function seedMeetingMinutes(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
+export async function seedMeetingMinutes(
+  deps: Deps,
+  caller: Caller,
+  {id, heldOn}: MeetingTable,
+  next: MeetingTable | null,
+) {
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: fixedInstantClock(day, `${day}T04:30:00.000Z`)}, caller, act)
   await on(addDays(heldOn, 4), async (tx) => {

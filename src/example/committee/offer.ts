@@ -6,7 +6,7 @@ import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {proposeAgendaItem} from '#modules/committee/offer/proposal.actions.ts'
 import {addVisitRemark} from '#modules/committee/oversight/remark.actions.ts'
 import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
-import {runAsAccount, callerNamed} from '../acting.ts'
+import {callerNamed, runAsAccount} from '../acting.ts'
 import {callNextMeeting, holdMeeting, seedMeetingMinutes} from './meeting.ts'
 import {offersText} from './texts/index.ts'
 
@@ -43,7 +43,12 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
   const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', house.committeeId)
   const next = await meetings.where('heldOn', '>', today).orderBy('heldOn').executeTakeFirstOrThrow()
   await holdMeeting(house, today, [{...matter, vote: {text: resolution}}], 'มห 0017/ว 2874')
-  await seedMeetingMinutes(deps, house.caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
+  await seedMeetingMinutes(
+    deps,
+    house.caller,
+    await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(),
+    next,
+  )
 }
 
 /**
@@ -68,7 +73,8 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
     .where('state', '=', 'waiting')
     .where('kind', '=', 'guideline')
     .executeTakeFirstOrThrow()
-  const ask = (text: string) => runAsAccount(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
+  const ask = (text: string) =>
+    runAsAccount(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
   const first = await ask(offersText.questions.changes)
   const answer = {answer: offersText.questions.changesAnswer, answeredOn: deps.clock.today(), version: 1}
   await runAsAccount(deps, 'secretary', (tx) => answerQuestion(tx, item, first, answer))
@@ -81,7 +87,9 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
     ...{memberId: null, proposedOn: null, parties: null, secret: false},
   }
   const id = await runAsAccount(deps, 'member', (tx) => proposeAgendaItem(tx, committeeId, proposal))
-  await runAsAccount(deps, 'secretary', (tx) => refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}))
+  await runAsAccount(deps, 'secretary', (tx) =>
+    refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}),
+  )
 
   const visit = await deps.db.selectFrom('oversightVisit').select(['id', 'projectId']).executeTakeFirstOrThrow()
   const remark = {memberId: null, text: offersText.visitRemark, pictures: []}

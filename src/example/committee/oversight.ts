@@ -4,7 +4,11 @@
 import {type Deps, type Tx, transact} from '#core'
 import {fixedInstantClock} from '#lib'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
-import {changeOversightLetter, recordOversightAnswer, recordOversightLetter} from '#modules/committee/oversight/letter.actions.ts'
+import {
+  changeOversightLetter,
+  recordOversightAnswer,
+  recordOversightLetter,
+} from '#modules/committee/oversight/letter.actions.ts'
 import {addOversightProject, recordOversightVisit} from '#modules/committee/oversight/oversight.actions.ts'
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
@@ -46,7 +50,9 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const sentOn = addDays(today, -33)
   const text = oversightText.road.advice
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, ownerUnitId: null, dueOn: null}
-  const id = await on(sentOn, (tx) => recordOversightLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}))
+  const id = await on(sentOn, (tx) =>
+    recordOversightLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}),
+  )
   await on(sentOn, (tx) => changeOversightLetter(tx, deps, {projectId: road, id}, {...advice, version: 1}))
   const answeredOn = addDays(today, -18)
   const answer = {

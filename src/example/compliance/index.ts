@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import type {RuleFile} from '#core/rules'
 import {requireCatalogueRule} from '#core/rules/engine'
 import {fixedInstantClock} from '#lib'
-import {runComplianceCheck, findRootUnitId} from '#modules/compliance'
+import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {compliancePaths} from '#modules/compliance/addresses.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {draftRuleChange} from '#modules/compliance/change/change.actions.ts'
@@ -71,7 +71,9 @@ async function followUp(deps: Deps): Promise<void> {
   await as('hr-officer', (tx) => recordResultExplanation(tx, deps, late.id, {...empty, explanation}, 0))
   const grounds = {justification: explanation, evidence: text.lateProbation.evidence, untilOn: addDays(today, 30)}
   const id = await as('hr-head', (tx) => requestException(tx, deps, late.id, {...grounds, route: null, files: []}))
-  await as('governor', (tx) => signApprovalRequest(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
+  await as('governor', (tx) =>
+    signApprovalRequest(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+  )
 }
 
 /** Drafts an office-defined rule that the chief auditor is trying out. As a draft, it changes no result. */

@@ -10,5 +10,7 @@ export async function signLastStatement(deps: Deps): Promise<void> {
   const as = runnerOnDate(deps, today)
   const id = await as('hr-head', (tx) => beginStatementEdition(tx, fiscalYearOf(today) - 1, null))
   const request = await as('hr-head', (tx) => proposeStatementEdition(tx, deps, id, {route: 'governor', note: null}))
-  await as('governor', (tx) => signApprovalRequest(tx, deps, request, {outcome: 'approve', words: null, returnTo: null, version: 1}))
+  await as('governor', (tx) =>
+    signApprovalRequest(tx, deps, request, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+  )
 }

@@ -2,14 +2,25 @@
 // agencies have been asked for their assessments.
 
 import type {Deps} from '#core'
-import {addAssessmentRow, copyPreviousAssessment, submitAssessment, saveAssessmentComponents} from '#modules/control/assessment/assessment.actions.ts'
-import {assessmentById, listReportAssessments, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
-import {addRisk, beginRiskPlan, proposeRiskPlan, proposeRiskResults, recordRiskResult} from '#modules/control/plan/plan.actions.ts'
-import {planById, listPlannedRisks} from '#modules/control/plan/plan.store.ts'
 import {
-  requestAgencyAssessments,
+  addAssessmentRow,
+  copyPreviousAssessment,
+  saveAssessmentComponents,
+  submitAssessment,
+} from '#modules/control/assessment/assessment.actions.ts'
+import {assessmentById, listReportAssessments, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
+import {
+  addRisk,
+  beginRiskPlan,
+  proposeRiskPlan,
+  proposeRiskResults,
+  recordRiskResult,
+} from '#modules/control/plan/plan.actions.ts'
+import {listPlannedRisks, planById} from '#modules/control/plan/plan.store.ts'
+import {
   mergeReport,
   proposeReport,
+  requestAgencyAssessments,
   sendReport,
   signReview,
   writeReview,
@@ -18,7 +29,7 @@ import {reportById} from '#modules/control/report/report.store.ts'
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runnerOnDate, hasDateArrived} from '../acting.ts'
+import {hasDateArrived, runnerOnDate} from '../acting.ts'
 import {opennessDemo} from '../duties/openness.ts'
 import {seedDutyYears} from '../duties/years.ts'
 import {controlText as text} from './texts/index.ts'
@@ -36,7 +47,9 @@ const risks = [
 ] as const
 
 const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
-  runnerOnDate(deps, day)('governor', (tx, then) => signApprovalRequest(tx, then, id, {outcome, words: null, returnTo: null, version: 1}))
+  runnerOnDate(deps, day)('governor', (tx, then) =>
+    signApprovalRequest(tx, then, id, {outcome, words: null, returnTo: null, version: 1}),
+  )
 
 const versionOf = async (row: Promise<{version: number} | undefined>) => (await row)?.version ?? 0
 
@@ -66,7 +79,9 @@ const reportSentAfterDays = 83
 async function seedControlReport(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
   const on = (days: number) => (hasDateArrived(deps, after(days)) ? runnerOnDate(deps, after(days)) : null)
-  const id = await on(15)?.(secretary, (tx) => requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn: after(61), agencies}))
+  const id = await on(15)?.(secretary, (tx) =>
+    requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn: after(61), agencies}),
+  )
   if (!id) return
   const called = await listReportAssessments(deps.db, id)
   for (const [at, [head, row]] of Object.entries(rows).entries())
@@ -94,7 +109,9 @@ async function seedControlReport(deps: Deps, unitId: string, agencies: string[],
   const paper = await on(79)?.(secretary, (tx, then) => proposeReport(tx, then, id, defaultRouting, reviewed))
   if (paper && hasDateArrived(deps, after(82))) await decide(deps, after(82), paper, 'sign')
   const signed = await now()
-  await on(reportSentAfterDays)?.(secretary, (tx) => sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: tx.today}, signed))
+  await on(reportSentAfterDays)?.(secretary, (tx) =>
+    sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: tx.today}, signed),
+  )
 }
 
 export async function demo(deps: Deps): Promise<void> {

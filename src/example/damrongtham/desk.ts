@@ -3,13 +3,13 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
-import {newMatterFields, buildOfficeListFields} from '#modules/damrongtham/entry/entry.fields.ts'
+import {buildOfficeListFields, newMatterFields} from '#modules/damrongtham/entry/entry.fields.ts'
 import {buildMatterChoices} from '#modules/damrongtham/entry/entry.ts'
-import {redactMatter} from '#modules/damrongtham/hiding/hiding.actions.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
 import {loadCentreLists} from '#modules/damrongtham/lists.ts'
 import {matterNumber} from '#modules/damrongtham/matter/matter.ts'
 import {revealPetitioner} from '#modules/damrongtham/petitioner/petitioner.actions.ts'
+import {redactMatter} from '#modules/damrongtham/redaction/redaction.actions.ts'
 import {parseFields} from '#web'
 import {deskText as text} from './texts/index.ts'
 
@@ -28,7 +28,10 @@ const letter = {
 /** Registers four additional cases, and merges, redacts and reveals the petitioner of the first. */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
-    const fields = {...newMatterFields, ...buildOfficeListFields(buildMatterChoices(await loadCentreLists(tx.db, tx.today)))}
+    const fields = {
+      ...newMatterFields,
+      ...buildOfficeListFields(buildMatterChoices(await loadCentreLists(tx.db, tx.today))),
+    }
     const enter = async (more = {}) =>
       (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]

@@ -5,10 +5,10 @@ import {formatMatterLocation} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {
   cancelOuting,
+  linkMatterToOuting,
   planOuting,
   postponeOuting,
   reportOuting,
-  linkMatterToOuting,
 } from '#modules/damrongtham/mobile/outing.actions.ts'
 import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
 import {addDays} from '#thai'

@@ -4,21 +4,21 @@ import {type Caller, consoleActor, type Deps, transact} from '#core'
 import {type CentreLists, loadCentreLists} from '#modules/damrongtham/lists.ts'
 import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
+import {endMatter} from '#modules/damrongtham/notification/closing.actions.ts'
 import {upsertExternalNumber} from '#modules/damrongtham/outside/outside.actions.ts'
 import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
-import {endMatter} from '#modules/damrongtham/telling/closing.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {findOpenAccountId} from '#services/accounts'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {runnerOnDate, callerNamed, buildDemoCaller, depsOnDate} from '../acting.ts'
-import {type DemoMatter, advanceDemoMatters} from './courses.ts'
+import {buildDemoCaller, callerNamed, depsOnDate, runnerOnDate} from '../acting.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
+import {advanceDemoMatters, type DemoMatter} from './matter-progress.ts'
 import {permissionDemo} from './permission.ts'
-import {firstNames, lastNames, demoPetitions} from './stories.ts'
+import {demoPetitions, firstNames, lastNames} from './stories.ts'
 import {deskText as text} from './texts/index.ts'
 
 /** The number of generated cases. `deskDemo` adds four more today. */
@@ -55,7 +55,8 @@ function matterAt(at: number, today: Day, {places, channels}: CentreLists) {
     subdistrict,
     spot,
     petitionerKind,
-    replyWay: petitionerKind === 'unnamed' ? 'none' : pickCyclically(['phone', 'phone', 'letter', 'in-person'] as const, at),
+    replyWay:
+      petitionerKind === 'unnamed' ? 'none' : pickCyclically(['phone', 'phone', 'letter', 'in-person'] as const, at),
     mayShare: Number(petitionerKind === 'person' && at % 3 > 0),
   } as const
   const identity = {
@@ -74,7 +75,13 @@ async function seedExpiredMatters(deps: Deps, head: Caller, unitId: string, list
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
       const {matter} = await createMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
-      await endMatter(tx, deps, matter, {outcome: 'advised', words: text.advised, elsewhere: null}, identity && 'in-person')
+      await endMatter(
+        tx,
+        deps,
+        matter,
+        {outcome: 'advised', words: text.advised, elsewhere: null},
+        identity && 'in-person',
+      )
     }
   })
 }
@@ -142,5 +149,7 @@ export async function demo(deps: Deps): Promise<void> {
     await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, parseReportPeriod({month}, today), sent))
   }
   const open = {from: null, to: null, version: 0, value: 'on', reason: text.openingReason} as const
-  await transact(deps, await buildDemoCaller(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
+  await transact(deps, await buildDemoCaller(deps, consoleActor('demo')), (tx) =>
+    changeSetting(tx, 'centre.open', open),
+  )
 }

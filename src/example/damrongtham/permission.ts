@@ -2,7 +2,11 @@
 // not law.
 
 import type {Deps, Tx} from '#core'
-import {publishManual, receivePermitRequest, recordPermitStep} from '#modules/damrongtham/permission/permission.actions.ts'
+import {
+  publishManual,
+  receivePermitRequest,
+  recordPermitStep,
+} from '#modules/damrongtham/permission/permission.actions.ts'
 import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts'
 import {addDays} from '#thai'
 import {parseFields} from '#web'

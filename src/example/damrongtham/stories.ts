@@ -6,7 +6,14 @@ import {deskText, casesText as text} from './texts/index.ts'
  * An example petition. `agency` is the responsible agency's abbreviation, or `อำเภอ` for the local district office.
  * `what` is the petitioner's statement, and `end` is the outcome.
  */
-export type DemoPetition = {topic: string; nature: MatterNature; agency: string; title: string; what: string; end: string}
+export type DemoPetition = {
+  topic: string
+  nature: MatterNature
+  agency: string
+  title: string
+  what: string
+  end: string
+}
 
 export const demoPetitions: DemoPetition[] = [
   {topic: 'ถนน น้ำ และไฟฟ้า', nature: 'complaint', agency: 'อำเภอ', ...text.potholes},

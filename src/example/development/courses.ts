@@ -5,7 +5,12 @@ import {fixedInstantClock} from '#lib'
 import {nominateParticipants, planCourse, recordCourseResults} from '#modules/development/course/course.actions.ts'
 import {listCourseParticipants} from '#modules/development/course/course.store.ts'
 import {loadOfficialSummaries} from '#modules/development/names.store.ts'
-import {agreeToIndividualPlan, beginIndividualPlan, recordActivityProgress, savePlanActivity} from '#modules/development/plan/plan.actions.ts'
+import {
+  agreeToIndividualPlan,
+  beginIndividualPlan,
+  recordActivityProgress,
+  savePlanActivity,
+} from '#modules/development/plan/plan.actions.ts'
 import {listPlanActivities} from '#modules/development/plan/plan.store.ts'
 import {individualPlans} from '#modules/development/plan/plan.ts'
 import {saveDevelopmentYear} from '#modules/development/year/year.actions.ts'
@@ -43,19 +48,30 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(today)
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const hr = await loadActorByUsername(deps, 'hr-officer')
-  const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => loadActorByUsername(deps, it)))
+  const people = await Promise.all(
+    ['official', 'unit-contact', 'agency-clerk'].map((it) => loadActorByUsername(deps, it)),
+  )
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await loadOfficialSummaries(deps.db, ids)).values()].map(({name}) => name).sort()
   // Timestamps are capped at the demo's today, because the duty to plan counts as done when the plan is recorded, and
   // the real clock may be later.
   const now = () => [deps.clock.now(), `${today}T03:00:00.000Z`].sort()[0] ?? ''
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: fixedInstantClock(todayAtLatest(deps, day), now())}, await buildDemoCaller(deps, actor), act)
+    transact(
+      {...deps, clock: fixedInstantClock(todayAtLatest(deps, day), now())},
+      await buildDemoCaller(deps, actor),
+      act,
+    )
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
     const aims = text.aimsOfYear
     await by(hr, addDays(start, 30), (tx) =>
-      saveDevelopmentYear(tx, {unitId, fiscalYear}, {aims, budget: 180_000_00, approvedOn: null, staffBudget: 6_400_000_00}, 0),
+      saveDevelopmentYear(
+        tx,
+        {unitId, fiscalYear},
+        {aims, budget: 180_000_00, approvedOn: null, staffBudget: 6_400_000_00},
+        0,
+      ),
     )
     for (const {after, cost, budget, ...course} of courses) {
       const startsOn = addDays(start, after)
@@ -83,7 +99,9 @@ export async function developmentDemo(deps: Deps): Promise<void> {
       ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
       : await loadActorByUsername(deps, 'governor')
     const agreedOn = addDays(day, 3)
-    await by(superior, agreedOn, async (tx) => agreeToIndividualPlan(tx, plan.id, await currentPlanVersion(tx, plan.id)))
+    await by(superior, agreedOn, async (tx) =>
+      agreeToIndividualPlan(tx, plan.id, await currentPlanVersion(tx, plan.id)),
+    )
     const followedOn = addDays(today, -7)
     if (followedOn < agreedOn) continue
     await by(official, followedOn, async (tx) => {

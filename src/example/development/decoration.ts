@@ -3,7 +3,11 @@
 
 import {type Deps, transact} from '#core'
 import {applyDecorationStep, canEditDecorationRow} from '#modules/development/decoration/decoration.actions.ts'
-import {decorationOfficialsFilter, streamDecorationRows, toBuddhistCalendarYear} from '#modules/development/decoration/list.ts'
+import {
+  decorationOfficialsFilter,
+  streamDecorationRows,
+  toBuddhistCalendarYear,
+} from '#modules/development/decoration/list.ts'
 import {buddhistOffset} from '#thai'
 import {callerNamed} from '../acting.ts'
 import {decorationsText as text} from './texts/index.ts'
@@ -13,7 +17,9 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
   await transact(deps, caller, async (tx) => {
     const now = toBuddhistCalendarYear(tx.today)
     async function proposed(year: number, count: number) {
-      const listed = await Array.fromAsync(streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today))
+      const listed = await Array.fromAsync(
+        streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today),
+      )
       const ids = listed
         .filter((row) => row.view === 'reach' && canEditDecorationRow(tx, row))
         .slice(0, count)
@@ -26,7 +32,12 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
     await applyDecorationStep(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
     await applyDecorationStep(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
-    await applyDecorationStep(tx, {year, view: 'sent'}, {ids}, {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`})
+    await applyDecorationStep(
+      tx,
+      {year, view: 'sent'},
+      {ids},
+      {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`},
+    )
     await proposed(now, 5)
   })
 }

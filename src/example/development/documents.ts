@@ -18,7 +18,10 @@ export async function documentsDemo(deps: Deps): Promise<void> {
   ] as const) {
     const act = runnerOnDate(deps, day)
     const requestId = await act('hr-officer', async (tx, then) =>
-      proposeDevelopmentDocument(tx, then, await ensureDevelopmentDocument(tx, {unitId, matter, year}), {route: 'governor', note: null}),
+      proposeDevelopmentDocument(tx, then, await ensureDevelopmentDocument(tx, {unitId, matter, year}), {
+        route: 'governor',
+        note: null,
+      }),
     )
     await act('governor', (tx, then) =>
       signApprovalRequest(tx, then, requestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),

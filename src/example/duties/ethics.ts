@@ -3,7 +3,13 @@
 import type {Deps} from '#core'
 import {type DutyTable, dutySubject} from '#modules/duties/duty.ts'
 import {proposeEthicsDocument} from '#modules/duties/ethics/document.actions.ts'
-import {addEthicsActivity, answerEthicsQuestion, askEthicsQuestion, setEthicsResponsible, recordEthicsReportSent} from '#modules/duties/ethics/ethics.actions.ts'
+import {
+  addEthicsActivity,
+  answerEthicsQuestion,
+  askEthicsQuestion,
+  recordEthicsReportSent,
+  setEthicsResponsible,
+} from '#modules/duties/ethics/ethics.actions.ts'
 import {conductBreaches} from '#modules/duties/ethics/ethics.store.ts'
 import {type EthicsDocumentKind, ethicsStandardsInForce} from '#modules/duties/ethics/ethics.ts'
 import {planEthicsActivity} from '#modules/duties/ethics/plan.actions.ts'
@@ -27,7 +33,12 @@ async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKi
   await runnerForAccount(all, 'governor')(day, async (tx, deps) => {
     const request = await findOpenDecision(tx.db, dutySubject, dutyId)
     if (request)
-      await signApprovalRequest(tx, deps, request.id, {outcome: 'approve', words: null, returnTo: null, version: request.version})
+      await signApprovalRequest(tx, deps, request.id, {
+        outcome: 'approve',
+        words: null,
+        returnTo: null,
+        version: request.version,
+      })
   })
 }
 
@@ -59,7 +70,8 @@ export async function ethicsDemo(all: Deps): Promise<void> {
           plannedOn: heldOn,
           target: text.activities.target,
         })
-        if (heldOn < today) await addEthicsActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
+        if (heldOn < today)
+          await addEthicsActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
       }
       if (!over) return
       const forAll = text.advice.forAll

@@ -9,8 +9,8 @@ import {
   assignPmqaCategories,
   recordPmqaAssessorResult,
   recordPmqaSubmission,
-  submitPmqaReview,
   savePmqaProfile,
+  submitPmqaReview,
 } from '#modules/duties/pmqa/assessment.actions.ts'
 import {loadPmqaYearById} from '#modules/duties/pmqa/pmqa.store.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
@@ -65,7 +65,11 @@ export async function pmqaDemo(all: Deps): Promise<void> {
     await answerItems(tx, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
     const {asked} = await loadPmqaYearById(tx.db, last)
     const gap = {opportunity: text.gap.opportunity, action: text.gap.action}
-    await planPmqaImprovement(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
+    await planPmqaImprovement(tx, asked[4]?.item.id ?? '', {
+      ...gap,
+      ownerId,
+      dueOn: addDays(fiscalYearStart(year), 240),
+    })
     await submitPmqaReview(tx, deps, last, null, {note: null})
   })
   for (const [account, outcome] of [

@@ -2,14 +2,14 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {type DutyKind, dutyById, listDutyItems} from '#modules/duties'
-import type {DutyTable, DutyItemTable} from '#modules/duties/duty.ts'
+import type {DutyItemTable, DutyTable} from '#modules/duties/duty.ts'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {assignDutyItems, finishDutyItem} from '#modules/duties/item/item.actions.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, hasDateArrived, depsOnDate, todayAtLatest} from '../acting.ts'
+import {callerNamed, depsOnDate, hasDateArrived, todayAtLatest} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
 export const runnerForAccount =
@@ -21,7 +21,12 @@ export const runnerForAccount =
   }
 
 /** Completes a duty item. Its evidence is the item's live page if that has content, or else a link. */
-async function completeItem(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsBack}: DutyItemTable, year: number) {
+async function completeItem(
+  tx: Tx,
+  deps: Deps,
+  {id, unitId, code, title, page, yearsBack}: DutyItemTable,
+  year: number,
+) {
   const live = {form: 'page', page: page ?? '', fiscalYear: year - yearsBack} as const
   const link = {form: 'link', title, url: `https://www.example.org/${year}/${encodeURIComponent(code)}`} as const
   await addDutyEvidence(tx, deps, id, (await generateLivePage(deps, tx.db, unitId, live)) ? live : link)

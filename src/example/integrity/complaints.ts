@@ -1,5 +1,14 @@
 // Dockets of the example in which nobody is charged.
-import {headOfOfficeAgrees, complaintEntryStep, grievanceFilingStep, receiptSent, type DocketScenario, approvedDocketStep, docketFormStep, complaintAcceptedStep} from './deeds.ts'
+import {
+  approvedDocketStep,
+  complaintAcceptedStep,
+  complaintEntryStep,
+  type DocketScenario,
+  docketFormStep,
+  grievanceFilingStep,
+  headOfOfficeAgrees,
+  receiptSent,
+} from './docket-steps.ts'
 import {complaintsText as text} from './texts/index.ts'
 
 /** A complaint against the head of HR, which the Chief of the Provincial Office therefore handles. */
@@ -56,7 +65,10 @@ const overdue: DocketScenario = [
     receiptSent,
   ],
   [63, complaintAcceptedStep(text.embankment.screening)],
-  [59, approvedDocketStep('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question})],
+  [
+    59,
+    approvedDocketStep('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question}),
+  ],
 ]
 
 const referredElsewhere: DocketScenario = [

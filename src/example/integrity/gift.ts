@@ -3,8 +3,8 @@
 import {type Deps, type Tx, transact} from '#core'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
 import {decideGift, reportGift, sendGiftReportToMinistry, settleGift} from '#modules/integrity/gift/gift.actions.ts'
-import {loadGiverAgencyOptions, giftReportFields} from '#modules/integrity/gift/gift.fields.ts'
-import {proposeGiftPolicy, defaultGiftPolicyText} from '#modules/integrity/gift/policy.actions.ts'
+import {giftReportFields, loadGiverAgencyOptions} from '#modules/integrity/gift/gift.fields.ts'
+import {defaultGiftPolicyText, proposeGiftPolicy} from '#modules/integrity/gift/policy.actions.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -69,7 +69,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     ...{what2: text.hamper.voucher, kind2: 'travel', value2: '4,000'},
   })
 
-  const agencyId = (await loadGiverAgencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
+  const agencyId =
+    (await loadGiverAgencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
   const interest = {
     nature: 'other',
     heldBy: 'spouse',

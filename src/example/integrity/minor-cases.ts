@@ -1,5 +1,14 @@
 // Minor cases of the example, without a committee.
-import {servedByHand, datedChargeStep, complaintEntryStep, receiptSent, type DocketScenario, approvedDocketStep, docketFormStep, complaintAcceptedStep} from './deeds.ts'
+import {
+  approvedDocketStep,
+  complaintAcceptedStep,
+  complaintEntryStep,
+  type DocketScenario,
+  datedChargeStep,
+  docketFormStep,
+  receiptSent,
+  servedByHand,
+} from './docket-steps.ts'
 import {minorCasesText as text} from './texts/index.ts'
 
 const salaryDeductionCase: DocketScenario = [

@@ -3,17 +3,17 @@ import {Refusal} from '#lib'
 import {oldestMeetingDaysAgo} from '../committee/meeting.ts'
 import {secretMatterDemo} from '../committee/offer.ts'
 import {
-  servedByHand,
-  datedChargeStep,
-  type DemoDocketStep,
-  complaintEntryStep,
-  receiptSent,
-  publicComplaintStep,
-  type DocketScenario,
   approvedDocketStep,
-  docketFormStep,
   complaintAcceptedStep,
-} from './deeds.ts'
+  complaintEntryStep,
+  type DemoDocketStep,
+  type DocketScenario,
+  datedChargeStep,
+  docketFormStep,
+  publicComplaintStep,
+  receiptSent,
+  servedByHand,
+} from './docket-steps.ts'
 import {seriousCasesText} from './texts/index.ts'
 
 const committee = {chair: seriousCasesText.inquiryChair, members: seriousCasesText.inquiryMember, rankConfirmed: 'yes'}
@@ -153,7 +153,11 @@ const anonymous: DocketScenario = [
   ],
   [
     57,
-    approvedDocketStep('grounds-decided', {grounds: 'serious', corruption: 'yes', words: seriousCasesText.kickback.grounds}),
+    approvedDocketStep('grounds-decided', {
+      grounds: 'serious',
+      corruption: 'yes',
+      words: seriousCasesText.kickback.grounds,
+    }),
     approvedDocketStep('inquiry-ordered', {
       ...committee,
       secretary: seriousCasesText.kickback.secretary,

@@ -6,14 +6,26 @@ import {draftAgreement} from '#modules/performance/agreement/agreement.actions.t
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {setAgreementTerms} from '#modules/performance/agreement/change.actions.ts'
 import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
-import {cascadeIndicator} from '#modules/performance/cascade/hand-on.actions.ts'
+import {cascadeIndicator} from '#modules/performance/cascade/cascade.actions.ts'
 import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
 import {listAgreementIndicators} from '#modules/performance/indicator/indicator.store.ts'
 import {findUnitByName} from '#modules/personnel'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runAsAccount, depsOnDate} from '../acting.ts'
-import {addDemoIndicator, amendAgreementInMarch, indicatorInput, seedPeriodResults, submitAndSignAgreement, verifyDemoReport} from './agreement-deeds.ts'
-import {demoAgencyAgreements, subordinateAgreements, type DemoIndicator, provinceIndicators} from './agreement-indicators.ts'
+import {depsOnDate, runAsAccount} from '../acting.ts'
+import {
+  type DemoIndicator,
+  demoAgencyAgreements,
+  provinceIndicators,
+  subordinateAgreements,
+} from './agreement-indicators.ts'
+import {
+  addDemoIndicator,
+  amendAgreementInMarch,
+  indicatorInput,
+  seedPeriodResults,
+  submitAndSignAgreement,
+  verifyDemoReport,
+} from './agreement-steps.ts'
 import {agreementsText as text} from './texts/index.ts'
 
 export async function agreementsDemo(deps: Deps): Promise<void> {
@@ -33,7 +45,12 @@ async function seedLastYear(deps: Deps, year: number): Promise<void> {
     if (then > deps.clock.today()) return
     for (const [place, {id, account}] of offices.entries()) {
       const {carries = [], own = []} = demoAgencyAgreements[place] ?? {}
-      await seedPeriodResults(depsOnDate(deps, then), account, {id, period, sends: true}, reportedValues([...carries, ...own], at))
+      await seedPeriodResults(
+        depsOnDate(deps, then),
+        account,
+        {id, period, sends: true},
+        reportedValues([...carries, ...own], at),
+      )
       await verifyDemoReport(depsOnDate(deps, then), id, period)
     }
     await seedPeriodResults(
@@ -91,7 +108,8 @@ async function seedSignedAgreements(deps: Deps, year: number): Promise<SignedAgr
     }
     return {province, offices}
   })
-  for (const {id, account} of found.offices) await submitAndSignAgreement(deps, addDays(start, -12), id, [account, 'governor'])
+  for (const {id, account} of found.offices)
+    await submitAndSignAgreement(deps, addDays(start, -12), id, [account, 'governor'])
   await submitAndSignAgreement(deps, addDays(start, -8), found.province, ['governor'])
   await runAsAccount(depsOnDate(deps, addDays(start, -3)), 'hr-head', async (tx) => {
     const version = (await agreements.locked(tx, found.province, null)).version

@@ -1,11 +1,15 @@
 // Simulates the participants of an example appraisal round. Each appraiser handles all their forms in one transaction.
 import {type Actor, type Deps, type Tx, transact} from '#core'
 import {acknowledgeAppraisal, reviewAppraisal} from '#modules/performance/appraisal/appraisal.actions.ts'
-import {saveAppraisalIndicators, saveAppraisalSelfAssessment, scoreAppraisalShare} from '#modules/performance/appraisal/share.actions.ts'
+import {
+  saveAppraisalIndicators,
+  saveAppraisalSelfAssessment,
+  scoreAppraisalShare,
+} from '#modules/performance/appraisal/share.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {buildDemoCaller} from '../acting.ts'
-import {listFormsAwaiting, mapItemIdsByShare, type DemoAppraisalShare, listDemoShares} from './calibration.store.ts'
+import {type DemoAppraisalShare, listDemoShares, listFormsAwaiting, mapItemIdsByShare} from './calibration.store.ts'
 import {appraisalsText as text} from './texts/index.ts'
 
 type Superior = {officialId: string | null; office: string | null; name: string}
@@ -21,7 +25,8 @@ const actorWithoutAccount = (officialId: string, name: string): Actor => ({
 })
 
 async function runAsOfficial(deps: Deps, {officialId, name}: Superior, act: (tx: Tx) => Promise<void>): Promise<void> {
-  const actor = officialId === null ? await loadActorByUsername(deps, 'governor') : actorWithoutAccount(officialId, name)
+  const actor =
+    officialId === null ? await loadActorByUsername(deps, 'governor') : actorWithoutAccount(officialId, name)
   await transact(deps, await buildDemoCaller(deps, actor), act)
 }
 
@@ -36,7 +41,10 @@ const assessorOf = ({assessorId, assessorOffice, assessorName}: DemoAppraisalSha
   name: assessorName,
 })
 
-async function forEachAppraiser(shares: DemoAppraisalShare[], act: (superior: Superior, own: DemoAppraisalShare[], at: number) => Promise<void>) {
+async function forEachAppraiser(
+  shares: DemoAppraisalShare[],
+  act: (superior: Superior, own: DemoAppraisalShare[], at: number) => Promise<void>,
+) {
   const groups = [...Map.groupBy(shares, ({assessorId, assessorOffice}) => assessorId ?? assessorOffice ?? '').values()]
   for (const [at, own] of groups.entries()) if (own[0]) await act(assessorOf(own[0]), own, at)
 }
@@ -84,7 +92,11 @@ export async function seedAppraisalScores(deps: Deps, round: AppraisalRoundTable
           level: Math.min(500, level + ((place % 3) - 1) * 15),
           note: null,
         }))
-        await scoreAppraisalShare(tx, {appraisalId, shareId}, {levels: itemLevels, comment: null, finished: true, version})
+        await scoreAppraisalShare(
+          tx,
+          {appraisalId, shareId},
+          {levels: itemLevels, comment: null, finished: true, version},
+        )
       }
     }),
   )
@@ -107,5 +119,7 @@ export async function seedAppraisalReviews(deps: Deps, round: AppraisalRoundTabl
 export async function seedResultAcknowledgements(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   const forms = await listFormsAwaiting(deps.db, round.id, 'official')
   for (const {id, version, superiorId, superiorName} of forms.slice(0, 40))
-    await runAsOfficial(deps, {officialId: superiorId, office: null, name: superiorName}, (tx) => acknowledgeAppraisal(tx, id, version))
+    await runAsOfficial(deps, {officialId: superiorId, office: null, name: superiorName}, (tx) =>
+      acknowledgeAppraisal(tx, id, version),
+    )
 }

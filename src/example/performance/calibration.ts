@@ -6,13 +6,23 @@ import {createRoundAppraisals} from '#modules/performance/appraisal/forms.action
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {publishHonours} from '#modules/performance/calibration/honours/index.ts'
 import {sendAppraisalReminders} from '#modules/performance/calibration/progress/index.ts'
-import {assignScreeningCommittee, recordScreeningOpinion, screeningCommitteeKind} from '#modules/performance/calibration/screening/index.ts'
+import {
+  assignScreeningCommittee,
+  recordScreeningOpinion,
+  screeningCommitteeKind,
+} from '#modules/performance/calibration/screening/index.ts'
 import {announceRound, createAppraisalRounds, proposeRound} from '#modules/performance/round/round.actions.ts'
 import {appraisalRounds, roundsOfUnit} from '#modules/performance/round/round.store.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {runAsAccount, callerNamed, hasDateArrived, depsOnDate} from '../acting.ts'
-import {seedResultAcknowledgements, seedAgreedIndicators, seedSelfAppraisals, seedAppraisalReviews, seedAppraisalScores} from './calibration-people.ts'
+import {callerNamed, depsOnDate, hasDateArrived, runAsAccount} from '../acting.ts'
+import {
+  seedAgreedIndicators,
+  seedAppraisalReviews,
+  seedAppraisalScores,
+  seedResultAcknowledgements,
+  seedSelfAppraisals,
+} from './calibration-people.ts'
 import {appraisalsText as text} from './texts/index.ts'
 
 export async function demo(deps: Deps): Promise<void> {
@@ -29,7 +39,8 @@ export async function demo(deps: Deps): Promise<void> {
   const rounds = (await roundsOfUnit(deps.db, unitId)).filter(({startsOn}) => startsOn <= deps.clock.today())
   for (const round of rounds) await seedAnnouncement(deps, round)
   const today = deps.clock.today()
-  for (const round of rounds.toReversed()) await (round.endsOn < today ? seedFinishedRound : seedRunningRound)(deps, round)
+  for (const round of rounds.toReversed())
+    await (round.endsOn < today ? seedFinishedRound : seedRunningRound)(deps, round)
 }
 
 /** The governor decides the announcement, and it is published a few days before the round begins. */
@@ -52,7 +63,14 @@ async function createRoundForms(deps: Deps, {id, startsOn}: AppraisalRoundTable)
   const then = depsOnDate(deps, addDays(startsOn, 4))
   const caller = await callerNamed(then, 'hr-head')
   const {signal} = new AbortController()
-  await createRoundAppraisals(then, {id: '', payload: {roundId: id}, caller, signal, progress() {}, async conclude() {}})
+  await createRoundAppraisals(then, {
+    id: '',
+    payload: {roundId: id},
+    caller,
+    signal,
+    progress() {},
+    async conclude() {},
+  })
 }
 
 const reviewDelayDays = 9
@@ -87,9 +105,11 @@ function publishTopRatings(deps: Deps, {id, number, fiscalYear}: AppraisalRoundT
 async function seedRunningRound(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await createRoundForms(deps, round)
   const agreedOn = addDays(round.startsOn, 20)
-  if (hasDateArrived(deps, agreedOn)) await seedAgreedIndicators(depsOnDate(deps, agreedOn), round, (at) => at % 3 !== 0)
+  if (hasDateArrived(deps, agreedOn))
+    await seedAgreedIndicators(depsOnDate(deps, agreedOn), round, (at) => at % 3 !== 0)
   const remindedOn = addDays(deps.clock.today(), -6)
-  if (remindedOn >= agreedOn) await runAsAccount(depsOnDate(deps, remindedOn), 'hr-head', (tx) => sendAppraisalReminders(tx, round.id, 'agree'))
+  if (remindedOn >= agreedOn)
+    await runAsAccount(depsOnDate(deps, remindedOn), 'hr-head', (tx) => sendAppraisalReminders(tx, round.id, 'agree'))
 }
 
 /** Records the screening committee's opinion on a finished round. */

@@ -77,7 +77,14 @@ export async function demo(deps: Deps): Promise<void> {
     // it.
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
-    const body = {...toOfficialFormValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
+    const body = {
+      ...toOfficialFormValues(row, 'th'),
+      ...fields,
+      ...begun,
+      nationalId: '',
+      version: String(row.version),
+      reason,
+    }
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
     await seedProbationEvaluationDates(deps, caller, row.id)
   }

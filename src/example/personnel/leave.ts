@@ -1,9 +1,9 @@
 // Leave in the example province: the totals of last summer for everybody, and some requests around today.
 import type {Deps} from '#core'
 import {findOfficialByNationalId} from '#modules/personnel'
-import {requestLeave, decideLeave, recordLeave} from '#modules/personnel/leave/leave.actions.ts'
+import {decideLeave, recordLeave, requestLeave} from '#modules/personnel/leave/leave.actions.ts'
 import type {LeaveInput} from '#modules/personnel/leave/leave.fields.ts'
-import {fiscalPeriod, findFiscalHalfYear, type LeaveKind} from '#modules/personnel/leave/leave.ts'
+import {findFiscalHalfYear, fiscalPeriod, type LeaveKind} from '#modules/personnel/leave/leave.ts'
 import {saveLeaveTotal} from '#modules/personnel/leave/totals.actions.ts'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Day, fiscalYearOf} from '#thai'

@@ -7,14 +7,21 @@ import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine, validateActingLineInput} from '#modules/personnel/order/line/line.actions.ts'
-import {type NewOrderLine, blankOrderLine} from '#modules/personnel/order/line/line.ts'
+import {blankOrderLine, type NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {runnerOnDate} from '../acting.ts'
 import {governorName} from '../people.ts'
-import {type OrderSeedContext, buildDemoOrderHeader, seedRecordedOrderWith, powerToInstate, seedRecordedOrder, buildMinistryOrder} from './order-house.ts'
+import {
+  buildDemoOrderHeader,
+  buildMinistryOrder,
+  type OrderSeedContext,
+  powerToInstate,
+  seedRecordedOrder,
+  seedRecordedOrderWith,
+} from './order-context.ts'
 import {seedProbationEvaluationDates} from './probation.ts'
 import {ordersText as text} from './texts/index.ts'
 
@@ -73,7 +80,9 @@ async function seedNewcomers(context: OrderSeedContext): Promise<void> {
     proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await runnerOnDate(deps, addDays(begins, -6))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approval))
+  await runnerOnDate(deps, addDays(begins, -6))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, approvalRequestId, approval),
+  )
   await runnerOnDate(deps, addDays(begins, -5))('hr-head', (tx, then) =>
     issueOrder(tx, then, order, {
       version: 3,
@@ -177,9 +186,15 @@ async function seedDepartures(context: OrderSeedContext): Promise<void> {
   const [first] = retiring
   const lines = retiring.filter(({retiresOn}) => retiresOn === first?.retiresOn).map(({id}) => blankOrderLine(id))
   const orderedOn = addDays(today, -3)
-  await seedRecordedOrder(context, buildProvincialOrder(context, 'retire', first?.retiresOn ?? today, {orderedOn}), lines)
+  await seedRecordedOrder(
+    context,
+    buildProvincialOrder(context, 'retire', first?.retiresOn ?? today, {orderedOn}),
+    lines,
+  )
   const employee = next(({personnelType}) => personnelType === 'พนักงานราชการ')
-  await seedRecordedOrder(context, buildProvincialOrder(context, 'end-contract', addDays(today, -5)), [blankOrderLine(employee.id)])
+  await seedRecordedOrder(context, buildProvincialOrder(context, 'end-contract', addDays(today, -5)), [
+    blankOrderLine(employee.id),
+  ])
 }
 
 /**

@@ -6,15 +6,23 @@ import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine, validateActingLineInput} from '#modules/personnel/order/line/line.actions.ts'
-import {type NewOrderLine, blankOrderLine} from '#modules/personnel/order/line/line.ts'
+import {blankOrderLine, type NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import {buildRenewalOrderLine} from '#modules/personnel/order/renewal/renewal.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {confirmMandate} from '#services/mandates'
 import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
+import {
+  buildDemoOrderHeader,
+  buildMinistryOrder,
+  createOrderSeedContext,
+  type OrderSeedContext,
+  powerToAct,
+  powerToMove,
+  seedRecordedOrder,
+} from './order-context.ts'
 import {historyDemo, listPastRoundDates} from './order-history.ts'
-import {type OrderSeedContext, buildDemoOrderHeader, createOrderSeedContext, powerToAct, powerToMove, seedRecordedOrder, buildMinistryOrder} from './order-house.ts'
 import {seedOtherOrderKinds} from './order-kinds.ts'
 import {ordersText as text} from './texts/index.ts'
 
@@ -29,7 +37,9 @@ export async function ordersDemo(deps: Deps): Promise<void> {
 
 /** Returns the next level of the official's position type, or the current level if it is the highest. */
 function levelAbove({positionType, positionLevel}: OfficialRow): NewOrderLine['toPositionLevel'] {
-  const levels = levelsByPositionType[positionType ?? 'วิชาการ'] as readonly NonNullable<NewOrderLine['toPositionLevel']>[]
+  const levels = levelsByPositionType[positionType ?? 'วิชาการ'] as readonly NonNullable<
+    NewOrderLine['toPositionLevel']
+  >[]
   return levels[levels.indexOf(positionLevel ?? 'ปฏิบัติการ') + 1] ?? positionLevel
 }
 
@@ -50,12 +60,20 @@ async function seedAppliedOrders(context: OrderSeedContext): Promise<void> {
     const least = addDays(listPastRoundDates(today).at(-1) ?? today, 1)
     return day > least ? day : least
   }
-  await seedRecordedOrder(context, buildMinistryOrder('promote', addDays(today, -20)), [promotionLine(next(isPromotable)), promotionLine(next(isPromotable))])
+  await seedRecordedOrder(context, buildMinistryOrder('promote', addDays(today, -20)), [
+    promotionLine(next(isPromotable)),
+    promotionLine(next(isPromotable)),
+  ])
   await seedRecordedOrder(context, buildMinistryOrder('second', addDays(today, -15)), [
     {...blankOrderLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
   ])
   // The resignation letter gives too little notice for its requested date.
-  const leaves = {...blankOrderLine(next().id), submittedOn: addDays(today, -30), heldDays: 0, politicalOrElection: false}
+  const leaves = {
+    ...blankOrderLine(next().id),
+    submittedOn: addDays(today, -30),
+    heldDays: 0,
+    politicalOrElection: false,
+  }
   await seedRecordedOrder(context, buildMinistryOrder('resign', addDays(today, -9)), [leaves])
   const raised = next()
   const pay = {...blankOrderLine(raised.id), toSalary: (raised.salary ?? 0) + 50_000}
@@ -144,7 +162,10 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
     .executeTakeFirstOrThrow()
   await actingDemo(deps, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
   await transact(deps, caller, async (tx) => {
-    const heading = buildDemoOrderHeader('act-in', addDays(today, 5), {subject: text.subjects.actInTreasurer, cites: powerToAct})
+    const heading = buildDemoOrderHeader('act-in', addDays(today, 5), {
+      subject: text.subjects.actInTreasurer,
+      cites: powerToAct,
+    })
     const drafted = await draftOrder(tx, province.id, province.name, heading)
     const input = await validateActingLineInput(tx, deps, {
       officialId: acts.id,
@@ -176,7 +197,12 @@ async function actingDemo(deps: Deps, caller: Caller, acting: ActingOfficial): P
 
 type Period = {from: Day; to: Day; number: string}
 
-const seedActingOrder = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: ActingOfficial, period: Period) =>
+const seedActingOrder = (
+  deps: Deps,
+  caller: Caller,
+  {officialId, unitId, provinceId}: ActingOfficial,
+  period: Period,
+) =>
   transact(deps, caller, async (tx) => {
     const orderedOn = addDays(period.from, -2)
     const id = await recordOrder(tx, deps, provinceId, {

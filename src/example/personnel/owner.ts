@@ -1,13 +1,13 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
 import {type Deps, transact, translator} from '#core'
-import {requestCertificate, answerCertificateRequest} from '#modules/personnel/certificate/certificate.actions.ts'
+import {answerCertificateRequest, requestCertificate} from '#modules/personnel/certificate/certificate.actions.ts'
 import {certificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
 import {buildEntryFormValues} from '#modules/personnel/entry/entry.page.ts'
 import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
 import {findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {requestFileCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
+import {certifyFile, requestFileCorrection} from '#modules/personnel/owner/owner.actions.ts'
 import {callerNamed} from '../acting.ts'
 import {filesText as text} from './texts/index.ts'
 

@@ -97,7 +97,12 @@ async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], n
     if (!row) throw new Error('the example workbook has nobody who could move')
     const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}
-    const body = {...toOfficialFormValues(row, 'th'), ...own, version: String(row.version), reason: text.positions.whyMoved}
+    const body = {
+      ...toOfficialFormValues(row, 'th'),
+      ...own,
+      version: String(row.version),
+      reason: text.positions.whyMoved,
+    }
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
 }

@@ -4,8 +4,12 @@
 import {type Deps, type Tx, transact} from '#core'
 import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {BuiltInActivityCode} from '#modules/privacy/activity/activity.tables.ts'
-import {recordBreach, recordBreachNotice, recordDataSubjectNotification} from '#modules/privacy/breach/breach.actions.ts'
-import {answerDataRequest, submitOwnDataRequest, recordDataRequest} from '#modules/privacy/request/request.actions.ts'
+import {
+  recordBreach,
+  recordBreachNotice,
+  recordDataSubjectNotification,
+} from '#modules/privacy/breach/breach.actions.ts'
+import {answerDataRequest, recordDataRequest, submitOwnDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {addDays} from '#thai'
 import {callerNamed, depsOnDate} from '../acting.ts'
 import {seedDutyYears} from '../duties/years.ts'

@@ -10,9 +10,14 @@ import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.st
 import {listEditionPractices} from '#modules/quality/assessment/practice-score.ts'
 import {addReceivedReport} from '#modules/quality/assessment/received-report.actions.ts'
 import {listColleagues} from '#modules/quality/colleagues.ts'
-import {followUpImprovement, markImprovementAsDuplicate, planImprovement, verifyImprovement} from '#modules/quality/improvement/improvement.actions.ts'
-import {listAssessmentImprovements, listActiveImprovements} from '#modules/quality/improvement/improvement.store.ts'
-import {isImprovementPlanned, isImprovementActive} from '#modules/quality/improvement/improvement.ts'
+import {
+  followUpImprovement,
+  markImprovementAsDuplicate,
+  planImprovement,
+  verifyImprovement,
+} from '#modules/quality/improvement/improvement.actions.ts'
+import {listActiveImprovements, listAssessmentImprovements} from '#modules/quality/improvement/improvement.store.ts'
+import {isImprovementActive, isImprovementPlanned} from '#modules/quality/improvement/improvement.ts'
 import type {ImprovementActionTable} from '#modules/quality/improvement/tables.ts'
 import {requireStandardsEdition} from '#modules/quality/standard/standard.ts'
 import {signApprovalRequest} from '#services/approvals'
@@ -21,7 +26,6 @@ import {runnerOnDate} from '../acting.ts'
 import {numberMemoranda} from '../audit/memorandum-numbers.ts'
 import {seedNextExternalAssessment} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
-
 
 /** Gaps by practice. Each was found in all assessments made more than `until` fiscal years ago. */
 const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
@@ -60,7 +64,12 @@ export async function demo(deps: Deps): Promise<void> {
   for (const ago of [4, 3, 2, 1]) {
     const completedOn = addDays(fiscalYearStart(year - ago + 1), -10)
     if (completedOn <= deps.clock.today())
-      await seedSelfAssessment(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
+      await seedSelfAssessment(deps, {
+        year,
+        ago,
+        on: completedOn > entered ? completedOn : addDays(entered, 5 - ago),
+        completedOn,
+      })
   }
   await seedNextExternalAssessment(deps, addYears(lastFromOutside, 5))
   await numberMemoranda(deps)
@@ -132,7 +141,12 @@ async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
   for (const {id, practice, version} of await listAssessmentImprovements(tx.db, assessmentId)) {
     const first = open.find((each) => each.practice === practice && each.id !== id)
     if (first)
-      await markImprovementAsDuplicate(tx, id, {sameAsId: first.id, onDay: tx.today, words: text.improvement.sameAsExternal, version})
+      await markImprovementAsDuplicate(tx, id, {
+        sameAsId: first.id,
+        onDay: tx.today,
+        words: text.improvement.sameAsExternal,
+        version,
+      })
   }
 }
 
@@ -151,7 +165,6 @@ async function scoreAllPractices(tx: Tx, id: string, ago: number): Promise<void>
   }
 }
 
-
 /**
  * Gives every improvement an owner and a due date, and completes and verifies those whose gap the next assessment no
  * longer finds.
@@ -160,7 +173,9 @@ async function seedImprovementPlan(deps: Deps, id: string, {on, ago}: {on: Day; 
   for (const [at, action] of (await listAssessmentImprovements(deps.db, id)).entries())
     if (isImprovementActive(action) && !isImprovementPlanned(action)) await plan(deps, action, {on, at})
   const now = addMonths(on, ago > 2 ? 0 : 8)
-  const done = (await listActiveImprovements(deps.db, await findAuditUnitId(deps))).filter(({practice}) => !findGap(practice, ago - 1))
+  const done = (await listActiveImprovements(deps.db, await findAuditUnitId(deps))).filter(
+    ({practice}) => !findGap(practice, ago - 1),
+  )
   for (const action of now <= deps.clock.today() ? done : []) await close(deps, action, now)
 }
 
@@ -170,7 +185,13 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
     const owner = people[at % people.length]
     // These due dates make the first improvement overdue today.
     if (owner)
-      await planImprovement(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), plannedOn: null, version})
+      await planImprovement(tx, id, {
+        remedy,
+        ownerId: owner.id,
+        dueOn: addMonths(on, 28 + at),
+        plannedOn: null,
+        version,
+      })
   })
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {

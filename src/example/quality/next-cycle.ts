@@ -41,14 +41,27 @@ export async function seedNextExternalAssessment(deps: Deps, dueOn: Day): Promis
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
-      await changeCycleStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
+      await changeCycleStep(tx, id, step.id, {
+        name,
+        documents,
+        dueOn: by,
+        ownerId,
+        doneOn,
+        reference,
+        note: null,
+        version,
+      })
     })
   }
   await seedAssessorsAndSample(deps, id, {on: addMonths(today < dueOn ? today : dueOn, -2), dueOn})
 }
 
 /** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
-async function seedAssessorsAndSample(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
+async function seedAssessorsAndSample(
+  deps: Deps,
+  assessmentId: string,
+  {on, dueOn}: {on: Day; dueOn: Day},
+): Promise<void> {
   const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
   await runnerOnDate(deps, on)('chief-auditor', async (tx) => {
     const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>

@@ -4,8 +4,8 @@ import {pluckIds} from '#lib'
 import {saveLineAnswers} from '#modules/salary/line/line.actions.ts'
 import {linesOfRound, type NamedSalaryLine} from '#modules/salary/line/line.store.ts'
 import {parseLineReasons} from '#modules/salary/line/line.ts'
+import {publishRates, recordSalaryLettersSent, recordSentToPayer} from '#modules/salary/order/notification.actions.ts'
 import {settleRound} from '#modules/salary/order/settle.actions.ts'
-import {publishRates, recordSalaryLettersSent, recordSentToPayer} from '#modules/salary/order/telling.actions.ts'
 import {proposeRatesForAllPools} from '#modules/salary/pool/pool.actions.ts'
 import {beginSalaryRound, recordScreening, setRoundConditions} from '#modules/salary/round/round.actions.ts'
 import {ordersOfRound, requireSalaryProvince, salaryRoundEntity} from '#modules/salary/round/round.store.ts'
@@ -15,7 +15,7 @@ import {payGroups, shippedBases} from '#modules/salary/table/salary-table.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {runnerOnDate} from '../acting.ts'
 import {finishedRoundOn} from '../personnel/order-history.ts'
-import {declareAllLeaveComplete, approveAndIssueOrders} from '../personnel/salary-orders.ts'
+import {approveAndIssueOrders, declareAllLeaveComplete} from '../personnel/salary-orders.ts'
 import {roundsText as text} from './texts/index.ts'
 
 const seedSalaryTable = (deps: Deps) =>
@@ -35,7 +35,11 @@ const beginDemoRound = (deps: Deps, day: Day, staffKind: string): Promise<string
     const key = roundsThatCanBegin(day).find((each) => each.staffKind === staffKind)
     if (!key) throw new Error(`no round of ${staffKind}`)
     const id = await beginSalaryRound(tx, then, (await requireSalaryProvince(tx.db, tx.ability)).id, key)
-    const {limitsWrittenOn, leaveTimesLimit, lateTimesLimit, committeeId, version} = await salaryRoundEntity.locked(tx, id, null)
+    const {limitsWrittenOn, leaveTimesLimit, lateTimesLimit, committeeId, version} = await salaryRoundEntity.locked(
+      tx,
+      id,
+      null,
+    )
     const limits = {limitsWrittenOn, leaveTimesLimit, lateTimesLimit}
     await setRoundConditions(tx, then, id, {...limits, committeeId, postsDeclared: 1, conductDeclared: 1}, version)
     return id

@@ -2,8 +2,19 @@
 // coordinates, and return false if they cannot draw an annotation faithfully.
 import {PDFBool, PDFDict, PDFName} from '@cantoo/pdf-lib'
 import {canTypesetText} from './fonts.ts'
-import {type PdfBox, readPdfBox, type PdfEntry, getPdfEntry, readPdfList, getAppearanceStream, pdfName, readPdfNumber, readPdfNumbers, readPdfString} from './objects.ts'
-import {wrapPdfText, type PdfKitDocument, measureTextWidth, drawTextLine} from './typeset.ts'
+import {
+  getAppearanceStream,
+  getPdfEntry,
+  type PdfBox,
+  type PdfEntry,
+  pdfName,
+  readPdfBox,
+  readPdfList,
+  readPdfNumber,
+  readPdfNumbers,
+  readPdfString,
+} from './objects.ts'
+import {drawTextLine, measureTextWidth, type PdfKitDocument, wrapPdfText} from './typeset.ts'
 
 export const getAnnotationSubtype = (annotation: PDFDict): string => readPdfString(getPdfEntry(annotation, 'Subtype'))
 
@@ -20,7 +31,8 @@ function getInheritedEntry(field: PdfEntry, key: string, form?: PdfEntry): PdfEn
 const hasFlag = (field: PDFDict, flag: keyof typeof fieldFlags) =>
   ((readPdfNumber(getInheritedEntry(field, 'Ff')) ?? 0) & fieldFlags[flag]) !== 0
 
-const isInGroup = (field: PDFDict) => !getPdfEntry(field, 'T') && readPdfList(getPdfEntry(field, 'Parent', 'Kids')).length > 1
+const isInGroup = (field: PDFDict) =>
+  !getPdfEntry(field, 'T') && readPdfList(getPdfEntry(field, 'Parent', 'Kids')).length > 1
 
 /**
  * Whether the form sets `NeedAppearances`. Programs that fill in a form often update only its values and set this flag.
@@ -43,16 +55,25 @@ export function needsAppearance(annotation: PDFDict, form: PdfEntry): boolean {
   const look = getAppearanceStream(annotation)
   if (kind !== 'Widget') return !look && kind !== 'Link' && kind !== 'Popup'
   if (!look) return ['V', 'AS', 'MK'].some((key) => getInheritedEntry(annotation, key))
-  if (!['Tx', 'Ch'].includes(readPdfString(getInheritedEntry(annotation, 'FT'))) || !getInheritedEntry(annotation, 'V')) return false
+  if (!['Tx', 'Ch'].includes(readPdfString(getInheritedEntry(annotation, 'FT'))) || !getInheritedEntry(annotation, 'V'))
+    return false
   // An appearance that draws no text is left over from the blank form.
-  return hasStaleAppearances(form) || (fieldText(annotation) !== '' && !/[^(<][)>]\s*Tj|TJ|Do|['"]/.test(readPdfString(look)))
+  return (
+    hasStaleAppearances(form) ||
+    (fieldText(annotation) !== '' && !/[^(<][)>]\s*Tj|TJ|Do|['"]/.test(readPdfString(look)))
+  )
 }
 
 /**
  * Draws an annotation alone on a new page of the same size as its original page. Returns false if it cannot be drawn
  * faithfully.
  */
-export function drawAnnotationAppearance(sheet: PdfKitDocument, annotation: PDFDict, form: PdfEntry, [left, bottom, right, top]: PdfBox): boolean {
+export function drawAnnotationAppearance(
+  sheet: PdfKitDocument,
+  annotation: PDFDict,
+  form: PdfEntry,
+  [left, bottom, right, top]: PdfBox,
+): boolean {
   sheet.addPage({size: [right - left, top - bottom], margin: 0}).transform(1, 0, 0, -1, -left, top)
   sheet.opacity(readPdfNumber(getPdfEntry(annotation, 'CA')) ?? 1).lineWidth(getBorderWidth(annotation))
   if (getPdfEntry(annotation, 'BS', 'S') === pdfName('D')) sheet.dash(3, {})
@@ -83,14 +104,18 @@ function toHexColour(parts: readonly number[]): string | null {
   return `#${Buffer.from(Uint8ClampedArray.from(rgb, (part) => part * 255)).toString('hex')}`
 }
 
-const colourAt = (annotation: PDFDict, ...path: string[]) => toHexColour(readPdfNumbers(getPdfEntry(annotation, ...path)))
+const colourAt = (annotation: PDFDict, ...path: string[]) =>
+  toHexColour(readPdfNumbers(getPdfEntry(annotation, ...path)))
 
 type Point = [x: number, y: number]
 
 const readPoints = (entry: PdfEntry): Point[] =>
   readPdfNumbers(entry).flatMap((x, at, all): Point[] => (at % 2 === 0 ? [[x, all[at + 1] ?? 0]] : []))
 
-const interpolatePoint = (a: Point, b: Point, part: number): Point => [a[0] + (b[0] - a[0]) * part, a[1] + (b[1] - a[1]) * part]
+const interpolatePoint = (a: Point, b: Point, part: number): Point => [
+  a[0] + (b[0] - a[0]) * part,
+  a[1] + (b[1] - a[1]) * part,
+]
 
 function trace(sheet: PdfKitDocument, points: readonly Point[]): PdfKitDocument {
   if (points[0]) sheet.moveTo(...points[0])
@@ -98,7 +123,13 @@ function trace(sheet: PdfKitDocument, points: readonly Point[]): PdfKitDocument 
   return sheet
 }
 
-function drawFrame(sheet: PdfKitDocument, annotation: PDFDict, box: PdfBox, line: string | null, fill: string | null): void {
+function drawFrame(
+  sheet: PdfKitDocument,
+  annotation: PDFDict,
+  box: PdfBox,
+  line: string | null,
+  fill: string | null,
+): void {
   const border = getBorderWidth(annotation)
   const [x, y] = interpolatePoint([box[0], box[1]], [box[2], box[3]], 0.5)
   const width = box[2] - box[0] - border
@@ -231,10 +262,22 @@ function drawText(sheet: PdfKitDocument, typed: string, box: PdfBox, style: Retu
     const letters = text.match(/.\p{M}*/gu) ?? []
     if (letters.length <= cells)
       for (const [at, letter] of letters.entries())
-        drawTextLine(sheet, letter, type, left + ((at + 0.5) * width) / cells - measureTextWidth(sheet, letter, type) / 2, top)
+        drawTextLine(
+          sheet,
+          letter,
+          type,
+          left + ((at + 0.5) * width) / cells - measureTextWidth(sheet, letter, type) / 2,
+          top,
+        )
     else
       for (const [at, line] of lines.entries())
-        drawTextLine(sheet, line, type, left + 2 + (room - measureTextWidth(sheet, line, type)) * align, top + at * size * leading)
+        drawTextLine(
+          sheet,
+          line,
+          type,
+          left + 2 + (room - measureTextWidth(sheet, line, type)) * align,
+          top + at * size * leading,
+        )
     return lines.every(canTypesetText)
   }
   return false

@@ -1,7 +1,7 @@
 // Assembles each page of a combined PDF (a book) from layers: an imported page, Mukda's own content, the page number
 // and the stamp.
 import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
-import {type StampPlaceholder, type BoundBook, headerFooterHeight, a4PageSize} from './book.ts'
+import {a4PageSize, type BoundBook, headerFooterHeight, type StampPlaceholder} from './book.ts'
 import type {PageDrawing} from './foreign-page.ts'
 import {writePdfBody} from './write-pdf.ts'
 

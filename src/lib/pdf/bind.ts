@@ -1,34 +1,47 @@
 // Builds a combined PDF (a book). PDFKit lays out Mukda's text, bookmarks, headers and footers, and `assembleBookPages`
 // then adds the imported pages and page numbers.
 import {assembleBookPages, type BookPage} from './assemble.ts'
-import {type Book, type BoundBook, headerFooterHeight, type Section, headerFooterMargin, a4PageSize, headerFooterStyles} from './book.ts'
-import {type PageDrawing, extractPageDrawings, openPdf} from './foreign-page.ts'
+import {
+  a4PageSize,
+  type Book,
+  type BoundBook,
+  headerFooterHeight,
+  headerFooterMargin,
+  headerFooterStyles,
+  type Section,
+} from './book.ts'
+import {extractPageDrawings, openPdf, type PageDrawing} from './foreign-page.ts'
 import {loadPdf} from './load.ts'
 import {
   addPicture,
   asNodeBuffer,
-  finishPdfDocument,
-  drawLines,
-  type PositionedLine,
   createPdfKitDocument,
-  paginateBlocks,
-  type PdfKitDocument,
-  truncateToWidth,
-  measureTextWidth,
+  drawLines,
   drawTextLine,
+  finishPdfDocument,
+  measureTextWidth,
+  type PdfKitDocument,
+  type PositionedLine,
+  paginateBlocks,
+  truncateToWidth,
 } from './typeset.ts'
 
 type PageContent = {lines: PositionedLine[]} | {drawing: PageDrawing} | {picture: Uint8Array}
 
 const minNumberWidth = 26
 
-export async function buildBookPdf(book: Book, files: Uint8Array[], progress: (done: number) => void): Promise<BoundBook> {
+export async function buildBookPdf(
+  book: Book,
+  files: Uint8Array[],
+  progress: (done: number) => void,
+): Promise<BoundBook> {
   const sheet = createPdfKitDocument({info: {Title: book.title, Creator: 'Mukda'}, displayTitle: true})
   const labelsOf = new Map<string, string[]>()
   const contents = new Map<Section, PageContent[]>()
   let next = 1
   for (const section of book.sections) {
-    const labels = section.labels ?? Array.from({length: countContentPages(sheet, section.content)}, (_, at) => String(next + at))
+    const labels =
+      section.labels ?? Array.from({length: countContentPages(sheet, section.content)}, (_, at) => String(next + at))
     labelsOf.set(section.id, labels)
     contents.set(section, (await buildSectionPages(sheet, section, files)).slice(0, labels.length))
     next += labels.length
@@ -80,7 +93,11 @@ export function countSectionPages(contents: readonly Section['content'][]): numb
   return contents.map((content) => countContentPages(sheet, content))
 }
 
-async function buildSectionPages(sheet: PdfKitDocument, {content, instead, labels}: Section, files: Uint8Array[]): Promise<PageContent[]> {
+async function buildSectionPages(
+  sheet: PdfKitDocument,
+  {content, instead, labels}: Section,
+  files: Uint8Array[],
+): Promise<PageContent[]> {
   if (instead?.length === 0) return []
   if (instead) {
     const pages = paginateBlocks(sheet, instead)
@@ -92,15 +109,41 @@ async function buildSectionPages(sheet: PdfKitDocument, {content, instead, label
   return extractPageDrawings(await openPdf(bytes)).map((drawing) => ({drawing}))
 }
 
-function drawHeaderAndFooter(sheet: PdfKitDocument, {header, footer, mark}: Section, pageWord: string, numberWidth: number): void {
+function drawHeaderAndFooter(
+  sheet: PdfKitDocument,
+  {header, footer, mark}: Section,
+  pageWord: string,
+  numberWidth: number,
+): void {
   const {width, height} = sheet.page
   const foot = height - headerFooterHeight
   if (mark)
-    for (const y of [18, foot]) drawTextLine(sheet, mark, headerFooterStyles.mark, (width - measureTextWidth(sheet, mark, headerFooterStyles.mark)) / 2, y)
+    for (const y of [18, foot])
+      drawTextLine(
+        sheet,
+        mark,
+        headerFooterStyles.mark,
+        (width - measureTextWidth(sheet, mark, headerFooterStyles.mark)) / 2,
+        y,
+      )
   if (footer === undefined) return
   const room = mark ? width / 2 - 2 * headerFooterMargin : width - 3 * headerFooterMargin - numberWidth
-  if (header) drawTextLine(sheet, truncateToWidth(sheet, header, headerFooterStyles.footer, room), headerFooterStyles.footer, headerFooterMargin, 21)
-  drawTextLine(sheet, truncateToWidth(sheet, footer, headerFooterStyles.footer, room), headerFooterStyles.footer, headerFooterMargin, foot + 3)
-  const word = width - headerFooterMargin - numberWidth - measureTextWidth(sheet, `${pageWord} `, headerFooterStyles.pageNumber)
+  if (header)
+    drawTextLine(
+      sheet,
+      truncateToWidth(sheet, header, headerFooterStyles.footer, room),
+      headerFooterStyles.footer,
+      headerFooterMargin,
+      21,
+    )
+  drawTextLine(
+    sheet,
+    truncateToWidth(sheet, footer, headerFooterStyles.footer, room),
+    headerFooterStyles.footer,
+    headerFooterMargin,
+    foot + 3,
+  )
+  const word =
+    width - headerFooterMargin - numberWidth - measureTextWidth(sheet, `${pageWord} `, headerFooterStyles.pageNumber)
   drawTextLine(sheet, pageWord, headerFooterStyles.pageNumber, word, foot)
 }

@@ -71,7 +71,8 @@ export type PdfExamination =
 /** The size of an A4 page in points. */
 export const a4 = {width: 595.28, height: 841.89}
 
-export const a4PageSize = (isWide: boolean): [number, number] => (isWide ? [a4.height, a4.width] : [a4.width, a4.height])
+export const a4PageSize = (isWide: boolean): [number, number] =>
+  isWide ? [a4.height, a4.width] : [a4.width, a4.height]
 
 /** The height of the header and footer areas, which imported content never covers. */
 export const headerFooterHeight = 40

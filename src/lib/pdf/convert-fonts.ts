@@ -12,7 +12,17 @@ import type {Font} from 'fontkit'
 type SubstituteFont = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
 
 /** Fonts that are about the size of TH Sarabun New, but have different letter shapes. */
-const similarSizedFonts = ['Angsana', 'Cordia', 'Browallia', 'UPC', 'TH Niramit', 'TH K2D', 'TH Chakra', 'TH Charm', 'TH Krub']
+const similarSizedFonts = [
+  'Angsana',
+  'Cordia',
+  'Browallia',
+  'UPC',
+  'TH Niramit',
+  'TH K2D',
+  'TH Chakra',
+  'TH Charm',
+  'TH Krub',
+]
 
 /** The substitute fonts. The first one that matches a font name is used. */
 const substituteFonts: SubstituteFont[] = [
@@ -95,6 +105,7 @@ export async function installSubstituteFonts(home: string): Promise<void> {
       new URL(import.meta.resolve(`@expo-google-fonts/sarabun/${style}/Sarabun_${style}.ttf`)),
     )
     const font = create(file) as Font
-    for (const each of substituteFonts) await writeFile(join(fonts, `${each.name}-${style}.ttf`), buildSubstituteFont(file, font, each))
+    for (const each of substituteFonts)
+      await writeFile(join(fonts, `${each.name}-${style}.ttf`), buildSubstituteFont(file, font, each))
   }
 }

@@ -91,6 +91,7 @@ export async function prepareForConversion(bytes: Uint8Array, extension: string)
   if (file.length === 0) return null
   if (extension === 'doc') return oldWordField.test(file.toString('latin1').replaceAll('\0', '')) ? null : file
   if (['ppt', 'webp'].includes(extension)) return file
-  if (extension === 'xls') return readXlsNumberFormats(file).every((each) => toLibreOfficeFormat(each) === each) ? file : null
+  if (extension === 'xls')
+    return readXlsNumberFormats(file).every((each) => toLibreOfficeFormat(each) === each) ? file : null
   return (extension === 'xlsx' ? prepareWorkbook(file) : prepareDocument(file)).catch(() => null)
 }

@@ -56,7 +56,11 @@ export type ConversionFailure = 'missing' | 'failed' | 'unfaithful' | 'linked'
 let last: Promise<unknown> = Promise.resolve()
 
 /** Converts an office file to PDF with LibreOffice. Conversions are queued and run one at a time. */
-export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | ConversionFailure> {
+export function convertToPdf(
+  command: string,
+  bytes: Uint8Array,
+  extension: string,
+): Promise<Buffer | ConversionFailure> {
   const mine = last.then(() => convert(command, bytes, extension))
   last = Promise.allSettled([mine]).then(() => {})
   return mine
@@ -68,9 +72,12 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   if (!reader || !source) return 'unfaithful'
   // Links are removed last, so that no other edit can create a link after the check.
   const task = {officeFile: source, extension}
-  const unlinked = await runInWorker<PdfWorkerTask, never, UnlinkedFile>(pdfWorkerUrl, task, undefined, pdfWorkerLimits).catch(
-    () => 'failed' as const,
-  )
+  const unlinked = await runInWorker<PdfWorkerTask, never, UnlinkedFile>(
+    pdfWorkerUrl,
+    task,
+    undefined,
+    pdfWorkerLimits,
+  ).catch(() => 'failed' as const)
   if (typeof unlinked === 'string') return unlinked
   const {part, filter} = reader
   const printed = await convertFiles(command, {[`${part}.${extension}`]: unlinked}, filter)

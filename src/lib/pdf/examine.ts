@@ -5,7 +5,7 @@ import {type PdfExamination, pdfLimits} from './book.ts'
 import {extractPageDrawings, openPdfAsViewed} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
 import {extractPdfText} from './read-text.ts'
-import {addPicture, finishPdfDocument, createPdfKitDocument} from './typeset.ts'
+import {addPicture, createPdfKitDocument, finishPdfDocument} from './typeset.ts'
 
 export type ImportedPdfOrPicture = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
@@ -18,7 +18,12 @@ async function examinePdf(bytes: Uint8Array): Promise<PdfExamination> {
   if (!isFaithful) return {outcome: 'unfaithful'}
   // Extract the text from a copy without hidden layers, because PDF.js would read those too.
   const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
-  return {outcome: 'pages', pages, text: await extractPdfText(shown, source), ...(isDrawn && {flat: await flattenPdf(source)})}
+  return {
+    outcome: 'pages',
+    pages,
+    text: await extractPdfText(shown, source),
+    ...(isDrawn && {flat: await flattenPdf(source)}),
+  }
 }
 
 async function flattenPdf(source: PDFDocument): Promise<Uint8Array> {

@@ -8,22 +8,22 @@ import {
   type PDFPage,
   type PDFRawStream,
 } from '@cantoo/pdf-lib'
-import {drawAnnotationAppearance, syncAppearanceState, getAnnotationSubtype, needsAppearance} from './annotations.ts'
+import {drawAnnotationAppearance, getAnnotationSubtype, needsAppearance, syncAppearanceState} from './annotations.ts'
 import {removeHiddenLayers} from './layers.ts'
 import {loadPdf} from './load.ts'
 import {
-  type PdfBox,
-  readPdfBox,
-  getPdfEntry,
-  getAppearanceStream,
-  pdfName,
-  readPdfNumbers,
-  pageBox,
-  listContentStreams,
   decodePageContent,
+  getAppearanceStream,
+  getPdfEntry,
+  listContentStreams,
+  type PdfBox,
+  pageBox,
+  pdfName,
+  readPdfBox,
+  readPdfNumbers,
   visibleAnnotations,
 } from './objects.ts'
-import {finishPdfDocument, createPdfKitDocument} from './typeset.ts'
+import {createPdfKitDocument, finishPdfDocument} from './typeset.ts'
 
 /**
  * The visible content of a PDF page. `formIn` copies it into another PDF as a form XObject, upright and with its lower
@@ -68,7 +68,9 @@ async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {
   if (missing.length === 0) return []
   const sheet = createPdfKitDocument({compress: false})
   const results = missing.map(({annotation, box}) => drawAnnotationAppearance(sheet, annotation, form, box))
-  const looks = extractPageDrawings(await loadPdf(await finishPdfDocument(sheet))).map(({formIn}) => context.register(formIn(context)))
+  const looks = extractPageDrawings(await loadPdf(await finishPdfDocument(sheet))).map(({formIn}) =>
+    context.register(formIn(context)),
+  )
   for (const [at, {annotation, box}] of missing.entries()) {
     annotation.set(pdfName('AP'), context.obj({N: looks[at]}))
     annotation.set(pdfName('Rect'), context.obj(box))
@@ -103,7 +105,10 @@ export function extractPageDrawings(source: PDFDocument): PageDrawing[] {
       height: isTurned ? across : up,
       formIn(context) {
         copier ??= PDFObjectCopier.for(source.context, context)
-        return buildPageXObject(page, context, copier, {BBox: box, Matrix: uprightMatrices(box)[turn] ?? uprightMatrices(box)[0]})
+        return buildPageXObject(page, context, copier, {
+          BBox: box,
+          Matrix: uprightMatrices(box)[turn] ?? uprightMatrices(box)[0],
+        })
       },
     }
   })

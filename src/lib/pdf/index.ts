@@ -7,14 +7,17 @@ import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 
 export type {Block, Book, BoundBook, PdfExamination, Section, Stamps} from './book.ts'
-export {convertToPdf, missingOfficeParts, type ConversionFailure} from './convert.ts'
+export {type ConversionFailure, convertToPdf, missingOfficeParts} from './convert.ts'
 export type {ImportedPdfOrPicture}
 
 /**
  * Extracts the page count and text of each file in a worker thread. A file that crashes the thread counts as broken,
  * and the remaining files get a new thread.
  */
-export async function examineBookFiles(files: readonly ImportedPdfOrPicture[], limits: Partial<typeof pdfWorkerLimits> = {}): Promise<PdfExamination[]> {
+export async function examineBookFiles(
+  files: readonly ImportedPdfOrPicture[],
+  limits: Partial<typeof pdfWorkerLimits> = {},
+): Promise<PdfExamination[]> {
   const found: PdfExamination[] = []
   while (found.length < files.length) {
     let hasBegun = false
@@ -48,5 +51,8 @@ export function bindBook(book: Book, files: Uint8Array[], progress = (_done: num
 
 /** Completes one copy of a book with its stamps. Returns the PDF as chunks: the shared body and this copy's ending. */
 export async function buildStampedCopy({body, ...bound}: BoundBook, stamps: Stamps): Promise<Uint8Array[]> {
-  return [body, await runInWorker<PdfWorkerTask, never, Uint8Array>(pdfWorkerUrl, {bound, stamps}, undefined, pdfWorkerLimits)]
+  return [
+    body,
+    await runInWorker<PdfWorkerTask, never, Uint8Array>(pdfWorkerUrl, {bound, stamps}, undefined, pdfWorkerLimits),
+  ]
 }

@@ -2,17 +2,29 @@
 // some viewers do not support layers.
 import {deflateSync} from 'node:zlib'
 import {PDFArray, PDFDict, type PDFDocument, PDFRawStream} from '@cantoo/pdf-lib'
-import {type PdfEntry, getPdfEntry, readPdfList, pdfName, readPdfString, decodePdfStream, decodePageContent, visibleAnnotations} from './objects.ts'
+import {
+  decodePageContent,
+  decodePdfStream,
+  getPdfEntry,
+  type PdfEntry,
+  pdfName,
+  readPdfList,
+  readPdfString,
+  visibleAnnotations,
+} from './objects.ts'
 
 export const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
 
 /** Whether a layer, a membership of layers or an expression over them is shown when the file is opened. */
 function isLayerVisible(layer: PdfEntry, settings: PdfEntry): boolean {
   const statesOf = (list: PdfEntry) =>
-    readPdfList(list).flatMap((each) => (each instanceof PDFDict || each instanceof PDFArray ? isLayerVisible(each, settings) : []))
+    readPdfList(list).flatMap((each) =>
+      each instanceof PDFDict || each instanceof PDFArray ? isLayerVisible(each, settings) : [],
+    )
   if (layer instanceof PDFArray) return evaluateVisibilityRule(readPdfString(layer.lookup(0)), statesOf(layer))
   if (getPdfEntry(layer, 'VE')) return isLayerVisible(getPdfEntry(layer, 'VE'), settings)
-  if (getPdfEntry(layer, 'OCGs')) return evaluateVisibilityRule(readPdfString(getPdfEntry(layer, 'P')), statesOf(getPdfEntry(layer, 'OCGs')))
+  if (getPdfEntry(layer, 'OCGs'))
+    return evaluateVisibilityRule(readPdfString(getPdfEntry(layer, 'P')), statesOf(getPdfEntry(layer, 'OCGs')))
   if (getPdfEntry(layer, 'Type') !== pdfName('OCG')) return true
   const isIn = (key: string) => readPdfList(getPdfEntry(settings, key)).some((each) => each === layer)
   if (isIn('OFF') || getPdfEntry(layer, 'Usage', 'View', 'ViewState') === pdfName('OFF')) return false

@@ -29,7 +29,8 @@ export const readPdfList = (entry: PdfEntry): PDFObject[] =>
 export const readPdfNumber = (entry: PdfEntry): number | undefined =>
   entry instanceof PDFNumber ? entry.asNumber() : undefined
 
-export const readPdfNumbers = (entry: PdfEntry): number[] => readPdfList(entry).flatMap((each) => readPdfNumber(each) ?? [])
+export const readPdfNumbers = (entry: PdfEntry): number[] =>
+  readPdfList(entry).flatMap((each) => readPdfNumber(each) ?? [])
 
 export const decodePdfStream = (stream: PDFRawStream): Buffer => Buffer.from(decodePDFRawStream(stream).decode())
 

@@ -15,7 +15,11 @@ export type PdfWorkerTask =
 // Silence pdf-lib, which warns about every flaw that it skips and quotes the file's content.
 console.warn = () => {}
 
-await serveWorkerTasks<PdfWorkerTask, PdfExamination | 'begun' | number, BoundBook | Uint8Array | UnlinkedFile | number[] | null>(
+await serveWorkerTasks<
+  PdfWorkerTask,
+  PdfExamination | 'begun' | number,
+  BoundBook | Uint8Array | UnlinkedFile | number[] | null
+>(
   async (task, send) => {
     if ('officeFile' in task) return removeLinks(task.officeFile, task.extension)
     if ('book' in task) return buildBookPdf(task.book, task.files, send)

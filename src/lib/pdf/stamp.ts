@@ -1,10 +1,17 @@
 // Writes the final part of one copy of a combined PDF: its stamps, each printed in the page header and as a faint
 // watermark.
 import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
-import {type BoundBook, type Stamps, headerFooterMargin, a4PageSize, headerFooterStyles} from './book.ts'
+import {a4PageSize, type BoundBook, headerFooterMargin, headerFooterStyles, type Stamps} from './book.ts'
 import {extractPageDrawings} from './foreign-page.ts'
 import {loadPdf} from './load.ts'
-import {finishPdfDocument, createPdfKitDocument, type PdfKitDocument, truncateToWidth, measureTextWidth, drawTextLine} from './typeset.ts'
+import {
+  createPdfKitDocument,
+  drawTextLine,
+  finishPdfDocument,
+  measureTextWidth,
+  type PdfKitDocument,
+  truncateToWidth,
+} from './typeset.ts'
 import {writePdfEnd} from './write-pdf.ts'
 
 /**
@@ -32,7 +39,10 @@ function addStamp(sheet: PdfKitDocument, text: string, isWide: boolean): void {
   const head = {...headerFooterStyles.footer, colour: headerFooterStyles.mark.colour}
   const line = truncateToWidth(sheet, text, head, width / 2 - 2 * headerFooterMargin)
   drawTextLine(sheet, line, head, width - headerFooterMargin - measureTextWidth(sheet, line, head), 21)
-  const across = {font: 'bold', size: Math.min(40, 520 / measureTextWidth(sheet, text, {font: 'bold', size: 1}))} as const
+  const across = {
+    font: 'bold',
+    size: Math.min(40, 520 / measureTextWidth(sheet, text, {font: 'bold', size: 1})),
+  } as const
   sheet.rotate(-35, {origin: [width / 2, height / 2]}).fillOpacity(0.1)
   drawTextLine(sheet, text, across, (width - measureTextWidth(sheet, text, across)) / 2, height / 2 - across.size)
 }

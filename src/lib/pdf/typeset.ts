@@ -2,7 +2,7 @@
 // between words.
 import PdfKit from 'pdfkit'
 import {pastedBlocks, type TableBlock} from '#thai'
-import {a4, type Block, headerFooterHeight, type BookTextStyle, a4PageSize} from './book.ts'
+import {a4, a4PageSize, type Block, type BookTextStyle, headerFooterHeight} from './book.ts'
 import {pdfFonts, splitIntoFontRuns} from './fonts.ts'
 
 export type PdfKitDocument = PDFKit.PDFDocument
@@ -57,7 +57,10 @@ const leading = 1.6
 const decomposeSaraAm = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
 
 export const measureTextWidth = (sheet: PdfKitDocument, text: string, {font, size}: FontStyle): number =>
-  splitIntoFontRuns(text, font).reduce((sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(decomposeSaraAm(run.text)), 0)
+  splitIntoFontRuns(text, font).reduce(
+    (sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(decomposeSaraAm(run.text)),
+    0,
+  )
 
 /** Draws one line of text. Thai is also stored in its original form as `ActualText`, for searching and copying. */
 export function drawTextLine(sheet: PdfKitDocument, text: string, type: FontStyle, x: number, y: number): void {
@@ -182,7 +185,10 @@ function layOutColumns(sheet: PdfKitDocument, {head, rows}: TableBlock): {size: 
   const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (minWidths[at] ?? 0)))
   const scale = Math.min(table.size, width / total(minWidths))
   const share = Math.min(scale, (width - scale * total(minWidths)) / total(more))
-  return {size: Math.max(table.minSize, scale), widths: minWidths.map((each, at) => each * scale + (more[at] ?? 0) * share)}
+  return {
+    size: Math.max(table.minSize, scale),
+    widths: minWidths.map((each, at) => each * scale + (more[at] ?? 0) * share),
+  }
 }
 
 function tableLines(sheet: PdfKitDocument, block: TableBlock): UnplacedLine[] {
@@ -234,7 +240,11 @@ function drawRow(sheet: PdfKitDocument, {cells, opens, closes}: RowLine, type: F
 }
 
 /** Draws laid-out lines on the current page. `pageOf` returns the number of a section's first page, such as 5 or 5ก. */
-export function drawLines(sheet: PdfKitDocument, lines: readonly PositionedLine[], pageOf: (id: string) => number | string): void {
+export function drawLines(
+  sheet: PdfKitDocument,
+  lines: readonly PositionedLine[],
+  pageOf: (id: string) => number | string,
+): void {
   for (const {text, look, y, pageOf: target, row} of lines) {
     if (row) drawRow(sheet, row, look, y)
     const left = look.centred ? (a4.width - measureTextWidth(sheet, text, look)) / 2 : margin.left + (look.indent ?? 0)

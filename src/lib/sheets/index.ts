@@ -3,6 +3,7 @@
 export {
   type BadCell,
   type Cell,
+  formatCellAsText,
   isBadCell,
   isDateCell,
   isTextRow,
@@ -11,33 +12,38 @@ export {
   plainDigits,
   type Row,
   type Sheet,
-  formatCellAsText,
 } from './cell.ts'
-export {decodeText, textCell, decodeTextChunks} from './encoding.ts'
-export {acceptedSheetExtensions, sheetMediaTypes, type SheetFormat, detectSheetFormat, detectSheetKind} from './file-kind.ts'
+export {decodeText, decodeTextChunks, textCell} from './encoding.ts'
+export {
+  acceptedSheetExtensions,
+  detectSheetFormat,
+  detectSheetKind,
+  type SheetFormat,
+  sheetMediaTypes,
+} from './file-kind.ts'
 export {
   binaryTooLarge,
   checkFileSize,
   corruptSheetRefusal,
   encryptedSheetRefusal,
+  extraRowAllowance,
   inflatedSizeRefusal,
-  type SheetLimits,
+  maxCellCharacters,
   maxSheetRowNumber,
+  type SheetLimits,
   sheetLimits,
   sheetLimitsMessage,
-  maxCellCharacters,
-  extraRowAllowance,
   tooManyColumns,
   tooManyRows,
   tooManySheets,
   unreadableBinaryRefusal,
 } from './limits.ts'
-export {parseMergedRange, clearCoveredCells} from './merged-cells.ts'
-export {packRows, rowsPerPackedBlock, rowsBetween, unpackRows} from './packed-rows.ts'
+export {clearCoveredCells, parseMergedRange} from './merged-cells.ts'
+export {packRows, rowsBetween, rowsPerPackedBlock, unpackRows} from './packed-rows.ts'
 export {readSheets} from './read-sheet.ts'
 export {isoToDateCell, serialToDateCell} from './serial-day.ts'
-export {serveSheetParser, parseSheetsInWorker} from './sheet-thread.ts'
-export {serveWorkerTasks, runInWorker, sendInPieces} from './worker.ts'
+export {parseSheetsInWorker, serveSheetParser} from './sheet-thread.ts'
+export {runInWorker, sendInPieces, serveWorkerTasks} from './worker.ts'
 export {streamCsv} from './write-csv.ts'
 export {streamWorkbook, writeWorkbook} from './write-workbook.ts'
 export {columnName, type WrittenCell} from './written-cell.ts'

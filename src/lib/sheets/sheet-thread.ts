@@ -1,7 +1,7 @@
 // Transfers parsed sheets from a worker thread to its caller. This file holds both the sending and the receiving side.
 import type {Row, Sheet} from './cell.ts'
 import type {SheetLimits} from './limits.ts'
-import {serveWorkerTasks, runInWorker, sendInPieces} from './worker.ts'
+import {runInWorker, sendInPieces, serveWorkerTasks} from './worker.ts'
 
 type Task = {bytes: Uint8Array; most: SheetLimits}
 

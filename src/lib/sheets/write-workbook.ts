@@ -2,7 +2,7 @@
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
 import {sheetHead, workbookFrame} from './workbook-frame.ts'
-import {columnName, rowXml, cellStyleIds, type WrittenCell} from './written-cell.ts'
+import {cellStyleIds, columnName, rowXml, type WrittenCell} from './written-cell.ts'
 
 type Workbook = {
   sheet: string

@@ -2,9 +2,15 @@
 // remaining ambiguity becomes one question for the user.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
-import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
-import {type ColumnDateFormat, parseCellDate, type DateAmbiguity, classifyDateAmbiguity, detectDateOrder} from './days.ts'
+import {
+  type ColumnDateFormat,
+  classifyDateAmbiguity,
+  type DateAmbiguity,
+  detectDateOrder,
+  parseCellDate,
+} from './days.ts'
 import type {Column} from './form.ts'
+import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
 import {cleanCell, isEmptyCell, wordKey} from './texts.ts'
 
 /** A date column with its cells, one for each record. */
@@ -46,7 +52,10 @@ export function collectDateOrderEvidence(cells: readonly Cell[]): DateOrderEvide
  * Infers whether a column writes the day or the month first. Returns undefined if there is no evidence, and null if the
  * evidence conflicts.
  */
-export function inferDateOrder({dayFirst, monthFirst}: DateOrderEvidence): 'dayFirst' | 'monthFirst' | null | undefined {
+export function inferDateOrder({
+  dayFirst,
+  monthFirst,
+}: DateOrderEvidence): 'dayFirst' | 'monthFirst' | null | undefined {
   if (monthFirst.length === 0) return dayFirst.length > 0 ? 'dayFirst' : undefined
   if (dayFirst.length === 0) return 'monthFirst'
   return dayFirst.length >= typoRatio * monthFirst.length ? 'dayFirst' : null
@@ -54,7 +63,11 @@ export function inferDateOrder({dayFirst, monthFirst}: DateOrderEvidence): 'dayF
 
 type DateColumnState = DayColumn & {proofs: DateOrderEvidence; form: ColumnDateFormat}
 
-export function resolveDateFormats(dayColumns: readonly (DayColumn & {proofs: DateOrderEvidence})[], place: DateContext, asking: QuestionCollector) {
+export function resolveDateFormats(
+  dayColumns: readonly (DayColumn & {proofs: DateOrderEvidence})[],
+  place: DateContext,
+  asking: QuestionCollector,
+) {
   const all = dayColumns.map(
     (each): DateColumnState => ({
       ...each,
@@ -110,7 +123,11 @@ export function resolveDateFormats(dayColumns: readonly (DayColumn & {proofs: Da
  * Chooses a column's order of day and month, or null if the user must be asked. A column without evidence follows the
  * table's other columns.
  */
-function chooseDateOrder({proofs}: DateColumnState, all: readonly DateColumnState[], {monthFirstElsewhere}: DateContext): string | null {
+function chooseDateOrder(
+  {proofs}: DateColumnState,
+  all: readonly DateColumnState[],
+  {monthFirstElsewhere}: DateContext,
+): string | null {
   const own = inferDateOrder(proofs)
   if (own !== undefined) return own
   const others = new Set(all.map((each) => inferDateOrder(each.proofs)).filter((order) => order !== undefined))
@@ -139,7 +156,12 @@ function likelierEra(suits: (era: string) => number): string | null {
 }
 
 /** Returns the share of these rows whose dates are all plausible when `change` is applied to the date format. */
-function plausibleShare(rows: readonly number[], all: readonly DateColumnState[], change: Partial<ColumnDateFormat>, today: Day): number {
+function plausibleShare(
+  rows: readonly number[],
+  all: readonly DateColumnState[],
+  change: Partial<ColumnDateFormat>,
+  today: Day,
+): number {
   const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...change}))
   const earliest = addYears(today, -30)
   const latest = addYears(today, 10)

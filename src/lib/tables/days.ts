@@ -1,8 +1,8 @@
 // Parses the date in a cell, using the format determined for its column.
-import {type Cell, isDateCell, serialToDateCell, formatCellAsText} from '#lib/sheets'
+import {type Cell, formatCellAsText, isDateCell, serialToDateCell} from '#lib/sheets'
 import {arabicDigits, type DateConvention, type Day, plainNumber, readThaiDate} from '#thai'
-import {tableMessage} from './asking.ts'
 import type {CellValueError} from './form.ts'
+import {tableMessage} from './question-collector.ts'
 
 /**
  * How a column's dates are interpreted. Each string field is the answer to a question, or null while it is unanswered.
@@ -35,7 +35,8 @@ export type DateAmbiguity = 'shortYear' | 'serial' | 'dateCell'
  * typed in the Buddhist Era.
  */
 const isSerial = (cell: Cell): boolean =>
-  /[\d๐-๙]{5}/.test(formatCellAsText(cell)) && /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(formatCellAsText(cell)))
+  /[\d๐-๙]{5}/.test(formatCellAsText(cell)) &&
+  /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(formatCellAsText(cell)))
 
 export function classifyDateAmbiguity(cell: Cell): DateAmbiguity | null {
   if (typeof cell === 'object') return isDateCell(cell) ? 'dateCell' : null
@@ -45,14 +46,21 @@ export function classifyDateAmbiguity(cell: Cell): DateAmbiguity | null {
   return !read.ok && read.problem.key.startsWith('date.twoDigitYear') ? 'shortYear' : null
 }
 
-const unansweredError: CellValueError = {problem: tableMessage('problem.dayWaits'), hint: tableMessage('problem.answerFirst')}
+const unansweredError: CellValueError = {
+  problem: tableMessage('problem.dayWaits'),
+  hint: tableMessage('problem.answerFirst'),
+}
 const writeDay = {key: 'workbook.cell.writeDay'}
 
 export function parseCellDate(cell: Cell, form: ColumnDateFormat): Day | CellValueError {
   if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : recoverTypedDate(cell.date, form.dateCells)
-  if (typeof cell === 'number' || isSerial(cell)) return parseSerialDate(Number(plainNumber(formatCellAsText(cell))), form)
+  if (typeof cell === 'number' || isSerial(cell))
+    return parseSerialDate(Number(plainNumber(formatCellAsText(cell))), form)
   if (form.order === null && detectDateOrder(cell) !== null) return unansweredError
-  return parseDateText(formatCellAsText(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateConvention['era']})
+  return parseDateText(formatCellAsText(cell), {
+    monthFirst: form.order === 'monthFirst',
+    era: form.shortYear as DateConvention['era'],
+  })
 }
 
 function parseDateText(text: string, format: DateConvention): Day | CellValueError {

@@ -1,9 +1,9 @@
 // Finds the tables in a workbook by their headings, wherever they are on a sheet.
 import {Refusal} from '#lib'
-import {isDateCell, isTextRow, sheetLimits, type Row, type Sheet} from '#lib/sheets'
-import {tableMessage} from './asking.ts'
+import {isDateCell, isTextRow, type Row, type Sheet, sheetLimits} from '#lib/sheets'
 import type {Heading, HeadingReader} from './headings.ts'
 import {filledCells, hasFigures, isColumnNumberRow, joinRowText} from './lines.ts'
+import {tableMessage} from './question-collector.ts'
 import {hasLongNumber, isEmptyCell} from './texts.ts'
 
 /** A table found in a sheet: its titles, its headings and the rows beneath them. */
@@ -52,7 +52,11 @@ export function findTables(sheets: readonly Sheet[], reader: HeadingReader, minH
 
 const joinHeadingLabels = ({headings}: DetectedTable): string => headings.map(({label}) => label).join('')
 
-function* findTablesInSheet(sheet: Sheet, reader: HeadingReader, minHeadings: number): Generator<DetectedTable, undefined> {
+function* findTablesInSheet(
+  sheet: Sheet,
+  reader: HeadingReader,
+  minHeadings: number,
+): Generator<DetectedTable, undefined> {
   const heads = sheet.rows.slice(0, maxHeadingSearchRows).map((_, from) => findHeadingsAt(sheet, from, reader))
   const wanted = Math.max(minHeadings, minHeadingShare * Math.max(0, ...heads.map(({score}) => score)))
   const first = heads.find(({score}) => score >= wanted)
@@ -123,7 +127,8 @@ function findHeadingsAt({rows, merges = []}: Sheet, from: number, reader: Headin
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
-export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isTextRow(row) && countKnownHeadings(row, reader) > 1
+export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean =>
+  isTextRow(row) && countKnownHeadings(row, reader) > 1
 
 /** Finds the next different set of headings on the same sheet, or null. */
 function nextHead(sheet: Sheet, {from, to}: HeadingRange, reader: HeadingReader, wanted: number): HeadingRange | null {
@@ -138,7 +143,13 @@ function nextHead(sheet: Sheet, {from, to}: HeadingRange, reader: HeadingReader,
   return null
 }
 
-function buildDetectedTable(sheet: Sheet, begins: number, {from, to, score}: HeadingRange, end: number, reader: HeadingReader): DetectedTable {
+function buildDetectedTable(
+  sheet: Sheet,
+  begins: number,
+  {from, to, score}: HeadingRange,
+  end: number,
+  reader: HeadingReader,
+): DetectedTable {
   const head = sheet.rows.slice(from, to)
   const rows = sheet.rows.slice(to, end)
   const width = rows.reduce((widest, {cells}) => Math.max(widest, cells.length), 0)
@@ -156,6 +167,8 @@ function detectTableByShape(sheet: Sheet, reader: HeadingReader): DetectedTable 
   const from = widths.findIndex((width) => width >= minHeadingShare * usual)
   const top = sheet.rows[from]!
   const bottom = sheet.merges?.find((merge) => merge.top === top.row && merge.bottom > top.row)?.bottom ?? top.row
-  const depth = holdsValues(top) ? 0 : sheet.rows.slice(from, from + maxHeadingRows).filter(({row}) => row <= bottom).length
+  const depth = holdsValues(top)
+    ? 0
+    : sheet.rows.slice(from, from + maxHeadingRows).filter(({row}) => row <= bottom).length
   return buildDetectedTable(sheet, 0, {from, to: from + depth, score: 0}, sheet.rows.length, reader)
 }

@@ -28,7 +28,11 @@ export type CellValueError = {problem: Message; hint: Message | null}
  * The error for an unrecognised value. If it has `choices` (closest first), the user is asked what the value means, and
  * `scope` is the context in which the answer applies. With `alone`, the row is rejected with only this error.
  */
-export type UnknownValueError = CellValueError & {choices?(): readonly ImportAnswerChoice[]; scope?: string; alone?: true}
+export type UnknownValueError = CellValueError & {
+  choices?(): readonly ImportAnswerChoice[]
+  scope?: string
+  alone?: true
+}
 
 /** The allowed values of a column, such as offices or position levels. */
 export type Vocabulary = {
@@ -163,7 +167,8 @@ export type TableForm<F extends string = string> = {
   entries?: boolean
 }
 
-export const getColumnVocabulary = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)
+export const getColumnVocabulary = ({kind}: Pick<Column, 'kind'>): Vocabulary | null =>
+  typeof kind === 'string' ? null : kind
 
 /**
  * The maximum length of a cell that is split. No name or position title is longer, and the splitting patterns can take

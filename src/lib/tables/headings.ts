@@ -159,7 +159,9 @@ function listHeadingKeys(texts: readonly string[]): string[] {
  * CSV, a group heading extends up to the next one.
  */
 function buildHeadingGrid(rows: readonly Row[], merges: readonly MergedRange[]): string[][] {
-  const grid = rows.map(({cells}) => cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, maxHeadingLength))))
+  const grid = rows.map(({cells}) =>
+    cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, maxHeadingLength))),
+  )
   for (const [line, texts] of grid.entries()) {
     const own = merges.filter(({top}) => top === rows[line]?.row)
     for (const {left, right} of own)

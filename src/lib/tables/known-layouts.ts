@@ -1,9 +1,9 @@
 // Recognises standard forms and system exports by their headings, and applies their special rules.
 import type {Cell, Sheet} from '#lib/sheets'
-import {type QuestionCollector, tableMessage} from './asking.ts'
 import {type DetectedTable, findTables, maxHeadingSearchRows} from './find-tables.ts'
 import type {KnownLayout, TableForm} from './form.ts'
 import {answeredColumn, answeredRank, type Heading, headingReader} from './headings.ts'
+import {type QuestionCollector, tableMessage} from './question-collector.ts'
 import {isEmptyCell, wordKey} from './texts.ts'
 
 function findKnownLayout({headings}: DetectedTable, {layouts = []}: TableForm): KnownLayout | undefined {
@@ -36,7 +36,11 @@ export function withKnownLayout(table: DetectedTable, form: TableForm, asking: Q
   return {...table, headings, wraps: layout.wraps ?? false}
 }
 
-function alignHeadingsWithCells({headings, rows}: DetectedTable, {phantoms}: KnownLayout, asking: QuestionCollector): Heading[] {
+function alignHeadingsWithCells(
+  {headings, rows}: DetectedTable,
+  {phantoms}: KnownLayout,
+  asking: QuestionCollector,
+): Heading[] {
   const surplus = headings.filter(({label}) => phantoms?.test(wordKey(label)))
   const last = headings.filter(({label}) => label !== '').slice(-surplus.length)
   if (surplus.length === 0 || rows.some(({cells}) => last.some((each) => isDataCell(each, cells[each.at]))))

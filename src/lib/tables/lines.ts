@@ -1,8 +1,8 @@
 // Classifies the rows of a table as records, totals, notes, group headings and so on.
 
-import {type Cell, isBadCell, type Row, formatCellAsText} from '#lib/sheets'
+import {type Cell, formatCellAsText, isBadCell, type Row} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
-import {cleanCell, hasLongNumber, isEmptyCell, isBlankOrDash} from './texts.ts'
+import {cleanCell, hasLongNumber, isBlankOrDash, isEmptyCell} from './texts.ts'
 
 /**
  * The type of a table row. `between` is a group heading: a few words alone in a row, which may apply to the rows
@@ -81,7 +81,12 @@ const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|�
  * Classifies a table row. `whole` holds its cells with merged values filled in, and `noted` is the latest note since
  * the last record. A doubtful row counts as a record, so that it is rejected with a reason instead of being lost.
  */
-export function classifyTableRow(row: Row, whole: readonly Cell[], layout: TableRowLayout, noted: string | null): LineKind {
+export function classifyTableRow(
+  row: Row,
+  whole: readonly Cell[],
+  layout: TableRowLayout,
+  noted: string | null,
+): LineKind {
   const {cells} = row
   if (cells[0] === 'ตัวอย่าง' && !layout.keys.includes(0)) return 'note'
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
@@ -150,7 +155,12 @@ export function mayContinueRecord(row: Row, above: readonly Cell[], layout: Tabl
  * For a layout with multi-row records: whether a row is a further line of the record above, such as the price beneath a
  * name.
  */
-export function isWrappedRecordLine(row: Row, above: readonly Cell[], firstColumn: number, layout: TableRowLayout): boolean {
+export function isWrappedRecordLine(
+  row: Row,
+  above: readonly Cell[],
+  firstColumn: number,
+  layout: TableRowLayout,
+): boolean {
   if (!isEmptyCell(row.cells[firstColumn]) || isEmptyCell(above[firstColumn])) return false
   if (layout.sums.some((at) => isFigure(row.cells[at]) && isFigure(above[at]))) return false
   const line = joinRowText(row)

@@ -1,23 +1,23 @@
 // Matches a table's columns to the declared columns: first by the user's answers, then by headings, then by values.
 import {parsePastedAddress} from '#lib'
-import {type Cell, isBadCell, isDateCell, formatCellAsText} from '#lib/sheets'
+import {type Cell, formatCellAsText, isBadCell, isDateCell} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {DetectedTable} from './find-tables.ts'
-import {type Column, type ImportColumnKind, getColumnVocabulary, splitCell, type TableForm} from './form.ts'
+import {type Column, getColumnVocabulary, type ImportColumnKind, splitCell, type TableForm} from './form.ts'
 import {
-  answeredRank,
-  qualifiedHeadingRank,
   alternativeHeadingRank,
+  answeredRank,
   fallbackRank,
   type Heading,
-  unrelatedHeadingPattern,
-  periodHeadingRank,
   ignoreAnswer,
+  periodHeadingRank,
+  qualifiedHeadingRank,
+  unrelatedHeadingPattern,
   vagueRank,
 } from './headings.ts'
 import {filledCells, isColumnNumberRow} from './lines.ts'
 import type {ImportAnswers} from './reading.ts'
-import {cleanCell, isEmptyCell, isBlankOrDash, wordKey} from './texts.ts'
+import {cleanCell, isBlankOrDash, isEmptyCell, wordKey} from './texts.ts'
 
 /** A sheet column, with the declared column that it was matched to, if any. */
 export type MatchedColumn = Heading & {
@@ -93,7 +93,10 @@ const valueRecognisers: Partial<Record<ImportColumnKind, (text: string) => boole
 function matchingShare({sample}: MatchedColumn, column: Column): number | null {
   const labels = getColumnVocabulary(column)
   const holds =
-    column.holds ?? (labels ? (text: string) => typeof labels.read(text, '') === 'string' : valueRecognisers[column.kind as ImportColumnKind])
+    column.holds ??
+    (labels
+      ? (text: string) => typeof labels.read(text, '') === 'string'
+      : valueRecognisers[column.kind as ImportColumnKind])
   return holds && sample.length > 0 ? sample.filter((cell) => holds(cleanCell(cell))).length / sample.length : null
 }
 
@@ -159,10 +162,16 @@ function rivalsBelow(lowest: number, {kind}: Column): number {
 }
 
 const hasValuesFor = (each: MatchedColumn, column: Column): boolean =>
-  column.kind === 'money' ? each.sample.some((cell) => /[\d๐-๙]/.test(formatCellAsText(cell))) : couldMatchColumn(each, column)
+  column.kind === 'money'
+    ? each.sample.some((cell) => /[\d๐-๙]/.test(formatCellAsText(cell)))
+    : couldMatchColumn(each, column)
 
 /** Combines two or three adjacent columns that together hold one name or date. */
-function joinSplitColumns(all: MatchedColumn[], isFree: (each: MatchedColumn) => boolean, sampleOf: (places: number[]) => Cell[]): MatchedColumn[] {
+function joinSplitColumns(
+  all: MatchedColumn[],
+  isFree: (each: MatchedColumn) => boolean,
+  sampleOf: (places: number[]) => Cell[],
+): MatchedColumn[] {
   const taken = new Set<MatchedColumn>()
   for (const [at, each] of all.entries()) {
     const {column} = each
@@ -172,7 +181,8 @@ function joinSplitColumns(all: MatchedColumn[], isFree: (each: MatchedColumn) =>
       if (column?.kind === 'day') return (label === '' || isOfDay) && isDayAlone()
       if (column?.gives && !column.split) return label === ''
       return (
-        column?.split && (isCovered || (label === '' && column.gives && isOneWord && (matchingShare(each, column) ?? 0) < majorityShare))
+        column?.split &&
+        (isCovered || (label === '' && column.gives && isOneWord && (matchingShare(each, column) ?? 0) < majorityShare))
       )
     }
     for (const next of all.slice(at + 1, at + 3)) {
@@ -207,7 +217,10 @@ function matchByValues(column: Column, isNeeded: boolean, free: readonly Matched
     free[0].column = column
     return true
   }
-  const alike = free.filter((each) => !unrelatedHeadingPattern.test(each.label.toLowerCase()) && (matchingShare(each, column) ?? 0) >= majorityShare)
+  const alike = free.filter(
+    (each) =>
+      !unrelatedHeadingPattern.test(each.label.toLowerCase()) && (matchingShare(each, column) ?? 0) >= majorityShare,
+  )
   const isSure = isNeeded && !column.perhaps && alike.length === 1
   if (isSure) Object.assign(alike[0]!, {column, byValues: true})
   else for (const each of alike) each.doubts.push(column)

@@ -1,13 +1,13 @@
 // Selects the tables of a workbook to import together, and reports how each sheet and column was treated.
 import {columnName, type Sheet} from '#lib/sheets'
-import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
 import {type DetectedTable, findTables} from './find-tables.ts'
 import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
 import {headingReader, ignoreAnswer} from './headings.ts'
 import {withKnownLayout} from './known-layouts.ts'
-import {type MatchedColumn, type ColumnMatchResult, matchColumns, couldMatchColumn} from './match-columns.ts'
+import {type ColumnMatchResult, couldMatchColumn, type MatchedColumn, matchColumns} from './match-columns.ts'
+import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
 import {type CellProblem, encodeRowPosition} from './reading.ts'
-import {findColumnValuesInLine, collectTableRecords} from './records.ts'
+import {collectTableRecords, findColumnValuesInLine} from './records.ts'
 import {isForTarget, withTargetColumns} from './target.ts'
 import {cleanCell, truncateAndMaskIds} from './texts.ts'
 
@@ -25,7 +25,12 @@ export type SelectedTable = DetectedTable &
  * Selects the tables that have all required columns. If there is none, `problems` lists what the most likely table
  * lacks.
  */
-export function selectImportTables(sheets: readonly Sheet[], form: TableForm, asking: QuestionCollector, fileName = '') {
+export function selectImportTables(
+  sheets: readonly Sheet[],
+  form: TableForm,
+  asking: QuestionCollector,
+  fileName = '',
+) {
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
   const all = found.map((each): SelectedTable => {
@@ -67,7 +72,9 @@ function isWanted({sheet: {name}, rows}: SelectedTable, asking: QuestionCollecto
 
 function canOmitColumn({matched}: SelectedTable, column: Column, {answers}: QuestionCollector): boolean {
   const free = matched.filter((each) => each.column === null && answers[each.id] !== ignoreAnswer)
-  return column.dispensable === true && !free.some((each) => each.doubts.includes(column) || couldMatchColumn(each, column))
+  return (
+    column.dispensable === true && !free.some((each) => each.doubts.includes(column) || couldMatchColumn(each, column))
+  )
 }
 
 /** Whether a missing column's value is supplied by group headings, the title or the user's answer. */
@@ -103,9 +110,15 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
  * Applies a table's titles: a value named there fills a missing optional column, and money columns are ignored if the
  * title says that amounts are not in plain baht.
  */
-function applyTitles({titles, sheet, given: input, records, matched}: SelectedTable, {columns}: TableForm, asking: QuestionCollector): void {
+function applyTitles(
+  {titles, sheet, given: input, records, matched}: SelectedTable,
+  {columns}: TableForm,
+  asking: QuestionCollector,
+): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
-    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => getColumnVocabulary(column)?.inTitle?.(title) ?? []))
+    const [word, other] = new Set(
+      [...titles, sheet.name].flatMap((title) => getColumnVocabulary(column)?.inTitle?.(title) ?? []),
+    )
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}
     asking.remark(tableMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})

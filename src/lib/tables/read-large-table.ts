@@ -2,15 +2,15 @@
 // are then read one at a time.
 import {type Cell, isDateCell, type PackedRows, type Row, rowsBetween, type Sheet, tooManyRows} from '#lib/sheets'
 import type {Day} from '#thai'
-import {createQuestionCollector} from './asking.ts'
 import {mayBeHeadings} from './find-tables.ts'
 import type {TableForm} from './form.ts'
 import {type HeadingReader, headingReader} from './headings.ts'
 import {filledCells} from './lines.ts'
 import {readJoinedCell} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
-import {resolveTableDateFormats, createRowWarningTracker} from './read-table.ts'
-import {type ImportAnswers, encodeRowPosition, type TableReadReport} from './reading.ts'
+import {createQuestionCollector} from './question-collector.ts'
+import {createRowWarningTracker, resolveTableDateFormats} from './read-table.ts'
+import {encodeRowPosition, type ImportAnswers, type TableReadReport} from './reading.ts'
 import {iterateTableRecords} from './records.ts'
 import {rowReader, type TableRow} from './rows.ts'
 
@@ -33,13 +33,17 @@ export function readLargeTable<F extends string>(
   const outlines = workbook.map((sheet) => sampleSheet(sheet, reader))
   const {parts, sheets, problems} = selectImportTables(outlines, form, questions)
   const rowsOf = (part: SelectedTable) => rowsBetween(workbook[outlines.indexOf(part.sheet)]!, ...findRowBounds(part))
-  const days = resolveTableDateFormats(parts, today, questions, (part, places) => collectColumnCells(rowsOf(part), places))
+  const days = resolveTableDateFormats(parts, today, questions, (part, places) =>
+    collectColumnCells(rowsOf(part), places),
+  )
   const marks = createRowWarningTracker()
   const {mostRows = end} = form
   let count = 0
   for (const [at, part] of parts.entries()) {
     const read = rowReader(part, form.columns, days[at]!, questions)
-    const records = iterateTableRecords(part, rowsOf(part), form, questions, (left) => marks.add(left.kind, part, left.row))
+    const records = iterateTableRecords(part, rowsOf(part), form, questions, (left) =>
+      marks.add(left.kind, part, left.row),
+    )
     for (const record of records) {
       if (++count > mostRows) throw tooManyRows(mostRows)
       marks.addRecord(part, record)

@@ -1,13 +1,13 @@
 // The entry point for importing tables: finds them in a workbook, matches their columns and parses their rows.
 
-import {type Cell, type Sheet, formatCellAsText, tooManyRows} from '#lib/sheets'
+import {type Cell, formatCellAsText, type Sheet, tooManyRows} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
-import {type QuestionCollector, createQuestionCollector, tableMessage} from './asking.ts'
-import {inferDateOrder, collectDateOrderEvidence, resolveDateFormats} from './day-forms.ts'
+import {collectDateOrderEvidence, inferDateOrder, resolveDateFormats} from './day-forms.ts'
 import {getColumnVocabulary, type TableForm} from './form.ts'
 import {readJoinedCell} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
-import {type ImportAnswers, encodeRowPosition, type TableReadReport, formatRowPositions} from './reading.ts'
+import {createQuestionCollector, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {encodeRowPosition, formatRowPositions, type ImportAnswers, type TableReadReport} from './reading.ts'
 import type {TableRecord} from './records.ts'
 import {resolveDuplicateRows, rowReader, type TableRow} from './rows.ts'
 
@@ -84,9 +84,14 @@ export function resolveTableDateFormats(
   const all = parts.map((part) => {
     const days = part.matched.flatMap(({column, places}) => (column?.kind === 'day' ? {column, places} : []))
     const places = days.map((each) => each.places)
-    return cellsOf(part, places).map((cells, at) => ({column: days[at]!.column, cells, proofs: collectDateOrderEvidence(cells)}))
+    return cellsOf(part, places).map((cells, at) => ({
+      column: days[at]!.column,
+      cells,
+      proofs: collectDateOrderEvidence(cells),
+    }))
   })
-  const isDay = (cell: Cell) => readThaiDate(formatCellAsText(cell), {monthFirst: true}).ok || readThaiDate(formatCellAsText(cell)).ok
+  const isDay = (cell: Cell) =>
+    readThaiDate(formatCellAsText(cell), {monthFirst: true}).ok || readThaiDate(formatCellAsText(cell)).ok
   const unread = parts.flatMap(({matched}) =>
     matched.flatMap(({column, sample}) => (column ? [] : collectDateOrderEvidence(sample.filter(isDay)))),
   )
@@ -110,19 +115,24 @@ export function createRowWarningTracker() {
   const struck: number[] = []
   const answered: number[] = []
   return {
-    add: (kind: string, {sheetAt}: SelectedTable, row: number) => byKind.getOrInsert(kind, []).push(encodeRowPosition(sheetAt, row)),
+    add: (kind: string, {sheetAt}: SelectedTable, row: number) =>
+      byKind.getOrInsert(kind, []).push(encodeRowPosition(sheetAt, row)),
     addRecord({sheetAt}: SelectedTable, {row}: TableRecord): void {
       if (row.hidden) hidden.push(encodeRowPosition(sheetAt, row.row))
       if (row.struck) struck.push(encodeRowPosition(sheetAt, row.row))
     },
     answered: (place: number) => answered.push(place),
     tell(sheets: readonly string[], questions: QuestionCollector): void {
-      if (sheets.length > 1) questions.remark(tableMessage('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+      if (sheets.length > 1)
+        questions.remark(tableMessage('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
       for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
         if (places.length > 0)
-          questions.remark(tableMessage(`rows.${kind}`, {count: places.length, rows: formatRowPositions(places, sheets)}), {
-            row: places[0]!,
-          })
+          questions.remark(
+            tableMessage(`rows.${kind}`, {count: places.length, rows: formatRowPositions(places, sheets)}),
+            {
+              row: places[0]!,
+            },
+          )
     },
   }
 }
@@ -143,7 +153,9 @@ function plainTable(parts: readonly SelectedTable[], form: TableForm, rows: read
     for (const record of records) {
       const row = byPlace.get(encodeRowPosition(sheetAt, record.row.row))
       if (!row) continue
-      const own = new Map(matched.map(({id, column, places}) => [column?.field ?? id, readJoinedCell(record.cells, places)]))
+      const own = new Map(
+        matched.map(({id, column, places}) => [column?.field ?? id, readJoinedCell(record.cells, places)]),
+      )
       for (const column of form.columns) {
         const {field, heading, kind, between} = column
         const date = row.values[field]
@@ -159,6 +171,8 @@ function plainTable(parts: readonly SelectedTable[], form: TableForm, rows: read
   return {
     headings: [...columns.values()].map(({heading}) => heading),
     columns: [...columns.values()].map(({column}) => column),
-    cells: new Map([...cells].map(([place, own]) => [place, [...columns.keys()].map((key) => formatCellAsText(own.get(key)))])),
+    cells: new Map(
+      [...cells].map(([place, own]) => [place, [...columns.keys()].map((key) => formatCellAsText(own.get(key)))]),
+    ),
   }
 }

@@ -1,22 +1,22 @@
 // Groups a table's rows into records, filling in the values implied by merged cells, ditto marks and group headings.
 
-import {type Cell, type MergedRange, type Row, formatCellAsText} from '#lib/sheets'
-import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import {type Cell, formatCellAsText, type MergedRange, type Row} from '#lib/sheets'
 import {type DetectedTable, isSameRow} from './find-tables.ts'
 import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
 import {
   beginsAsNote,
+  classifyTableRow,
   hasFigures,
   isWrappedRecordLine,
-  classifyTableRow,
-  type TableRowLayout,
-  type LineKind,
   joinRowText,
+  type LineKind,
   mayContinueRecord,
+  type TableRowLayout,
   typicalRowWidth,
 } from './lines.ts'
 import type {MatchedColumn} from './match-columns.ts'
-import {cleanCell, isEmptyCell, isBlankOrDash, truncateAndMaskIds} from './texts.ts'
+import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
+import {cleanCell, isBlankOrDash, isEmptyCell, truncateAndMaskIds} from './texts.ts'
 
 /** The values inherited from group headings above a record, by field. */
 type InheritedValues = Readonly<Record<string, string>>
@@ -107,7 +107,9 @@ function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, lay
   if (!layout.keys.every((at) => isBlankOrDash(cleanCell(row.cells[at])))) return false
   const hasKnownWord = matched.some(
     ({column, at}) =>
-      column?.needed && !isEmptyCell(cells[at]) && typeof getColumnVocabulary(column)?.read(cleanCell(cells[at]), '') === 'string',
+      column?.needed &&
+      !isEmptyCell(cells[at]) &&
+      typeof getColumnVocabulary(column)?.read(cleanCell(cells[at]), '') === 'string',
   )
   const isComplete = hasFigures(row) && layout.needed.every((at) => !isEmptyCell(cells[at]))
   return hasKnownWord || (isComplete && !beginsAsNote(row) && classifyTableRow(row, cells, layout, null) !== 'total')
@@ -146,7 +148,10 @@ function listHeadingRows({head, rows: [first]}: DetectedTable, {money}: TableRow
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
   cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
 
-function buildRowLayout({head, sheet, titles, rows, matched}: Table, {columns, people, entries}: TableForm): TableRowLayout {
+function buildRowLayout(
+  {head, sheet, titles, rows, matched}: Table,
+  {columns, people, entries}: TableForm,
+): TableRowLayout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
   const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
@@ -167,13 +172,17 @@ function buildRowLayout({head, sheet, titles, rows, matched}: Table, {columns, p
         const text = cleanCell(cells[at])
         return columns.some(
           (each) =>
-            each.needed && findColumnValuesInLine(each, text).length === 1 && typeof getColumnVocabulary(each)?.read(text, '') === 'string',
+            each.needed &&
+            findColumnValuesInLine(each, text).length === 1 &&
+            typeof getColumnVocabulary(each)?.read(text, '') === 'string',
         )
       }),
     flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
     read: placesOf(() => true),
     standsApart: ({row}, text) =>
-      across.has(row) || titles.includes(text) || (isWide && columns.some((each) => findColumnValuesInLine(each, text).length > 0)),
+      across.has(row) ||
+      titles.includes(text) ||
+      (isWide && columns.some((each) => findColumnValuesInLine(each, text).length > 0)),
   }
 }
 
@@ -187,7 +196,11 @@ export const findColumnValuesInLine = (column: Column, text: string): readonly s
  * Updates the inherited values after some group headings. An unrecognised heading is treated as an unknown office, so
  * that the user is asked. Otherwise the people beneath it would silently join the office above.
  */
-function applyGroupHeadings(before: InheritedValues, lines: readonly string[], columns: readonly Column[]): InheritedValues {
+function applyGroupHeadings(
+  before: InheritedValues,
+  lines: readonly string[],
+  columns: readonly Column[],
+): InheritedValues {
   const now: Record<string, string> = {}
   const unknown = lines.filter((line) => {
     const named = columns.filter((column) => findColumnValuesInLine(column, line).length === 1)

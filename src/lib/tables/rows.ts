@@ -1,13 +1,13 @@
 // Reads the records of one table into rows of clean values.
 import {type Cell, formatCellAsText} from '#lib/sheets'
-import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
 import type {ColumnDateFormat} from './days.ts'
 import {type Column, splitCell, type UnknownValueError} from './form.ts'
 import {readJoinedCell} from './match-columns.ts'
 import type {SelectedTable} from './parts.ts'
+import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
 import {type CellProblem, encodeRowPosition, formatRowPositions} from './reading.ts'
 import type {TableRecord} from './records.ts'
-import {cleanCell, isEmptyCell, isBlankOrDash} from './texts.ts'
+import {cleanCell, isBlankOrDash, isEmptyCell} from './texts.ts'
 import {valueReader} from './values.ts'
 
 export type TableRow<F extends string = string> = {
@@ -31,7 +31,12 @@ const none: readonly CellProblem[] = []
  * Creates a parser for a table's records, which must be passed in order. It returns null for a record that is to be
  * skipped.
  */
-export function rowReader(part: SelectedTable, columns: readonly Column[], days: ReadonlyMap<string, ColumnDateFormat>, asking: QuestionCollector) {
+export function rowReader(
+  part: SelectedTable,
+  columns: readonly Column[],
+  days: ReadonlyMap<string, ColumnDateFormat>,
+  asking: QuestionCollector,
+) {
   const readers = columns
     .filter(({gives, field}) => !gives || part.given.has(field))
     .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
@@ -40,7 +45,12 @@ export function rowReader(part: SelectedTable, columns: readonly Column[], days:
   const writtenOf = cellsByField(part, columns, blank, asking)
   return (record: TableRecord): TableRow | null => {
     const written = writtenOf(record)
-    const row: TableRow = {place: encodeRowPosition(part.sheetAt, record.row.row), values: {...blank}, written, problems: none}
+    const row: TableRow = {
+      place: encodeRowPosition(part.sheetAt, record.row.row),
+      values: {...blank},
+      written,
+      problems: none,
+    }
     const earlier = (field: string) => row.values[field] || (isBlankOrDash(cleanCell(written[field])) ? '' : null)
     for (const {column, read} of readers) {
       const {field, within} = column
@@ -68,7 +78,12 @@ function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}:
 }
 
 /** Creates a function that maps a record's cells to fields, including split cells and values inherited from above. */
-function cellsByField({matched, whole}: SelectedTable, columns: readonly Column[], blank: object, asking: QuestionCollector) {
+function cellsByField(
+  {matched, whole}: SelectedTable,
+  columns: readonly Column[],
+  blank: object,
+  asking: QuestionCollector,
+) {
   const own = matched.flatMap(({column, places}) => (column ? [{field: column.field, places}] : []))
   const splitting = columns.filter(({split}) => split)
   const between = columns.filter((column) => column.between)
@@ -84,7 +99,8 @@ function cellsByField({matched, whole}: SelectedTable, columns: readonly Column[
     const written: TableRow['written'] = {...blank}
     for (const {field, places} of own) written[field] = readJoinedCell(cells, places)
     for (const {field, needed} of between)
-      if (field in carried && (needed ? isEmptyCell(written[field]) : !(field in written))) written[field] = carried[field]
+      if (field in carried && (needed ? isEmptyCell(written[field]) : !(field in written)))
+        written[field] = carried[field]
     for (const column of splitting) splitCombinedCell(column, written)
     for (const column of between) {
       const cell = written[column.field] ?? null
@@ -100,14 +116,20 @@ function splitCombinedCell(column: Column, written: TableRow['written']): void {
   const cell = written[field]
   if (typeof cell !== 'string') return
   const parts = splitCell(column, cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
-  for (const other in parts) if (other === field || isBlankOrDash(cleanCell(written[other]))) written[other] = parts[other]
+  for (const other in parts)
+    if (other === field || isBlankOrDash(cleanCell(written[other]))) written[other] = parts[other]
 }
 
 /**
  * Rejects all rows that share an ID, unless the user chooses to keep the first or last.
  * @returns the rows to drop after such a choice
  */
-export function resolveDuplicateRows(rows: readonly TableRow[], column: Column, sheets: readonly string[], asking: QuestionCollector) {
+export function resolveDuplicateRows(
+  rows: readonly TableRow[],
+  column: Column,
+  sheets: readonly string[],
+  asking: QuestionCollector,
+) {
   const byId = Map.groupBy(rows, ({values}) => values[column.field] ?? '')
   byId.delete('')
   const repeated = [...byId.values()].filter((same) => same.length > 1)

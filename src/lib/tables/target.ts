@@ -1,10 +1,10 @@
 // Checks the year, period and agency named in a table against the import's target.
 import {addDays, addMonths, type Day, fiscalYearOf, formatMonth, monthOf, yearOf} from '#thai'
-import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
 import type {DetectedTable} from './find-tables.ts'
-import type {TableForm, ImportTarget} from './form.ts'
+import type {ImportTarget, TableForm} from './form.ts'
 import {answeredColumn, answeredRank, type Heading, ignoreAnswer, vagueRank} from './headings.ts'
 import {type Month, parseStatedPeriods, type StatedPeriods} from './periods.ts'
+import {methodChoices, type QuestionCollector, tableMessage} from './question-collector.ts'
 import type {ImportAnswers, ImportRemark} from './reading.ts'
 import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
 
@@ -137,7 +137,12 @@ function nameAsTitle({titles, sheet, headings}: DetectedTable, target: ImportTar
 }
 
 /** Whether a table should be imported. If it names another year, period or agency, the user must confirm it first. */
-export function isForTarget(table: DetectedTable, {target}: TableForm, asking: QuestionCollector, fileName: string): boolean {
+export function isForTarget(
+  table: DetectedTable,
+  {target}: TableForm,
+  asking: QuestionCollector,
+  fileName: string,
+): boolean {
   if (!target) return true
   const {sheet, titles, head, rows} = table
   // Check the sheet's name separately, because sheets are often copied with an outdated title.
@@ -166,7 +171,11 @@ const withoutDigits = ({label}: Heading): string => wordKey(label).replace(/\d/g
  * Picks the columns for the import's target, if a table has columns for several periods or agencies. A column for
  * another target is never imported without asking. Answers about these columns apply only to the current file.
  */
-export function withTargetColumns(table: DetectedTable, {target, columns}: TableForm, asking: QuestionCollector): DetectedTable {
+export function withTargetColumns(
+  table: DetectedTable,
+  {target, columns}: TableForm,
+  asking: QuestionCollector,
+): DetectedTable {
   if (!target) return table
   const {answers} = asking
   const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))

@@ -1,10 +1,10 @@
 // Parses cells according to their column's type, so that a value gives the same text however it was written.
-import {type BadCell, type Cell, isBadCell, isDateCell, formatCellAsText} from '#lib/sheets'
+import {type BadCell, type Cell, formatCellAsText, isBadCell, isDateCell} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
-import {type QuestionCollector, tableMessage, methodChoices, type OpenQuestion} from './asking.ts'
 import {type ColumnDateFormat, parseCellDate} from './days.ts'
-import type {Column, ImportColumnKind, UnknownValueError, Vocabulary, CellValueError} from './form.ts'
+import type {CellValueError, Column, ImportColumnKind, UnknownValueError, Vocabulary} from './form.ts'
 import {numberReader, roundDecimalText} from './numbers.ts'
+import {methodChoices, type OpenQuestion, type QuestionCollector, tableMessage} from './question-collector.ts'
 import {isDitto} from './records.ts'
 import {cleanCell, isBlankOrDash, truncateAndMaskIds, wordKey} from './texts.ts'
 
@@ -34,12 +34,21 @@ const dateAsText = (day: string) => cellError('cell.dateAsText', 'cell.formatAsT
 
 const maxCachedValues = 2000
 
-export function valueReader(column: Column, days: ColumnDateFormat | undefined, asking: QuestionCollector): ValueReader {
+export function valueReader(
+  column: Column,
+  days: ColumnDateFormat | undefined,
+  asking: QuestionCollector,
+): ValueReader {
   const {kind} = column
   const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
   function readCell(cell: NonNullable<Cell>, within: string | null) {
     if (isBadCell(cell)) return badCells[cell.bad](cell.text)
-    if (isDateCell(cell)) return days ? parseCellDate(cell, days) : kind === 'any' ? formatCellAsText(cell) : dateAsText(formatCellAsText(cell))
+    if (isDateCell(cell))
+      return days
+        ? parseCellDate(cell, days)
+        : kind === 'any'
+          ? formatCellAsText(cell)
+          : dateAsText(formatCellAsText(cell))
     const text = cleanCell(kind === 'term' ? joinThaiLineBreaks(formatCellAsText(cell)) : cell)
     if (errorText.test(text)) return badCells.error(text)
     if (isDitto(text)) return cellError('cell.ditto', 'cell.retype')
@@ -90,7 +99,12 @@ const plainKinds: Partial<Record<ImportColumnKind, ReadCell>> = {
     rounded.test(text) ? cellError('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
 }
 
-function kindReader(kind: ImportColumnKind, column: Column, days: ColumnDateFormat | undefined, asking: QuestionCollector): ReadCell {
+function kindReader(
+  kind: ImportColumnKind,
+  column: Column,
+  days: ColumnDateFormat | undefined,
+  asking: QuestionCollector,
+): ReadCell {
   if (days) return (text, cell) => parseCellDate(typeof cell === 'number' ? cell : text, days)
   if (kind === 'nationalId') return (text) => parseNationalIdCell(text, column, asking)
   if (kind === 'number') return roundingReader(column, asking)
@@ -112,7 +126,11 @@ function roundingReader({unit, places, heading: column}: Column, asking: Questio
  * Parses a national ID, detecting damage by spreadsheets. Treated as a number, an ID loses a leading zero, and in CSV
  * all but its first digits.
  */
-function parseNationalIdCell(text: string, {field, heading: column}: Column, asking: QuestionCollector): string | CellValueError {
+function parseNationalIdCell(
+  text: string,
+  {field, heading: column}: Column,
+  asking: QuestionCollector,
+): string | CellValueError {
   if (isNationalId(text)) return text
   const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
   const read = readNationalId(digits)
@@ -163,7 +181,8 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     }
     if (typeof read === 'string' || !read.asked) return read
     const answer = asking.ask(read.asked)
-    if (answer === asEmpty) asking.remark(tableMessage('remark.asEmpty', {column, value: truncateAndMaskIds(text)}), {column})
+    if (answer === asEmpty)
+      asking.remark(tableMessage('remark.asEmpty', {column, value: truncateAndMaskIds(text)}), {column})
     return answer === leaveOut ? null : answer === asEmpty ? '' : (answer ?? read)
   }
 }

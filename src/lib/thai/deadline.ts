@@ -1,5 +1,5 @@
 // Working days of government offices, counted as in section 64 of the Administrative Procedure Act.
-import {addDays, type Day, dayNumber, dayFromNumber, weekdayOfNumber, yearOf} from './day.ts'
+import {addDays, type Day, dayFromNumber, dayNumber, weekdayOfNumber, yearOf} from './day.ts'
 
 /**
  * A holiday calendar. `covers` says whether a date's year has a holiday table, and `holiday` returns the holiday's name
@@ -8,7 +8,10 @@ import {addDays, type Day, dayNumber, dayFromNumber, weekdayOfNumber, yearOf} fr
 export type Calendar = {covers(day: Day): boolean; holiday(day: Day): string | null}
 
 /** A calendar of the given holidays; `years` are the Gregorian years whose table is complete. */
-export function buildHolidayCalendar(holidays: readonly {day: Day; name: string}[], years: readonly number[]): Calendar {
+export function buildHolidayCalendar(
+  holidays: readonly {day: Day; name: string}[],
+  years: readonly number[],
+): Calendar {
   const names = new Map(holidays.map(({day, name}) => [day, name]))
   const covered = new Set(years)
   return {covers: (day) => covered.has(yearOf(day)), holiday: (day) => names.get(day) ?? null}

@@ -2,7 +2,7 @@
 // holidays.json: {years: [{year (Buddhist), certainty, days: [{day (ISO), name: {th, en}}]}]}, substitution days as days of their own.
 import table from '#rules/parameters/holidays.json' with {type: 'json'}
 import {buddhistOffset, type Day} from './day.ts'
-import {type Calendar, buildHolidayCalendar} from './deadline.ts'
+import {buildHolidayCalendar, type Calendar} from './deadline.ts'
 
 /** How certain a year's table is: `doubtful` until the Cabinet has announced it. */
 export type Certainty = 'confirmed' | 'doubtful'

@@ -8,27 +8,35 @@ export {
   addDays,
   addMonths,
   addYears,
+  bangkokDateTime,
   bangkokDay,
   bangkokInstant,
-  bangkokDateTime,
   buddhistOffset,
   type Day,
+  dayFromNumber,
   dayFromParts,
   dayNumber,
-  getDayOfMonth,
   daysBetween,
   daysInMonth,
   endOfTime,
+  getDayOfMonth,
   isDay,
   isInstant,
   monthOf,
-  dayFromNumber,
   weekdayOf,
   weekdayOfNumber,
   yearOf,
 } from './day.ts'
-export {addWorkingDays, type Calendar, buildHolidayCalendar, firstWorkingDay, isWorkingDay} from './deadline.ts'
-export {arabicDigits, formatNumber, formatWithCommas, numberKey, plainNumber, thaiDigits, stripThousandsSeparators} from './digits.ts'
+export {addWorkingDays, buildHolidayCalendar, type Calendar, firstWorkingDay, isWorkingDay} from './deadline.ts'
+export {
+  arabicDigits,
+  formatNumber,
+  formatWithCommas,
+  numberKey,
+  plainNumber,
+  stripThousandsSeparators,
+  thaiDigits,
+} from './digits.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
 export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedHolidayYears} from './holidays.ts'
 export {inThaiOrder, sortInThaiOrder} from './in-thai-order.ts'
@@ -37,9 +45,9 @@ export {comparedLength, createSimilarityTest} from './likeness.ts'
 export {
   findBareFirstNames,
   findCertainMentions,
-  type Mention,
   findPersonMentions,
   findTitledFirstNames,
+  type Mention,
   redactMentions,
   redactOtherPeople,
 } from './mentions.ts'
@@ -47,20 +55,34 @@ export {formatBaht, readBaht, readLedgerAmount} from './money.ts'
 export {englishMonths, thaiMonths} from './months.ts'
 export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readNationalId} from './national-id.ts'
 export {fullName, readPersonName} from './person-name.ts'
-export {toDialledDigits, listPhoneNumbers, readPhone, samePhone} from './phone.ts'
-export {redactionMark, createPhraseRedactor, splitNonEmptyLines, maxPhrasesLength, validateRedactionPhrases} from './phrases.ts'
+export {listPhoneNumbers, readPhone, samePhone, toDialledDigits} from './phone.ts'
+export {
+  createPhraseRedactor,
+  maxPhrasesLength,
+  redactionMark,
+  splitNonEmptyLines,
+  validateRedactionPhrases,
+} from './phrases.ts'
 export {printableText, withoutPrivateUse} from './private-use.ts'
 export {type DateConvention, readThaiDate} from './read-thai-date.ts'
-export {nameWithoutTitle, isSameFullName, isSameName, mentionsName, nameLetters, nameMatcher, listCurrentAndFormerNames} from './same-name.ts'
-export {searchText, listSpellingVariants} from './search-key.ts'
-export {sortKey} from './sort-key.ts'
-export {englishTitles, readTitle, splitTitle, personTitles} from './title.ts'
 export {
-  prefixWithLabel,
+  isSameFullName,
+  isSameName,
+  listCurrentAndFormerNames,
+  mentionsName,
+  nameLetters,
+  nameMatcher,
+  nameWithoutTitle,
+} from './same-name.ts'
+export {listSpellingVariants, searchText} from './search-key.ts'
+export {sortKey} from './sort-key.ts'
+export {englishTitles, personTitles, readTitle, splitTitle} from './title.ts'
+export {
   firstUncertainRow,
   type ListBlock,
   pastedBlocks,
+  prefixWithLabel,
   type TableBlock,
   typedBlocks,
 } from './typed-blocks.ts'
-export {thaiWordSegmenter, splitWords} from './word-breaks.ts'
+export {splitWords, thaiWordSegmenter} from './word-breaks.ts'

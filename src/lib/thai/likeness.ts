@@ -21,7 +21,8 @@ export function createSimilarityTest(...texts: string[]): (...others: string[]) 
   return (...others) => {
     const other = joinWithoutSpaces(others)
     let shared = 0
-    for (let at = 0; at + ngramLength <= other.length; at += 1) if (runs.has(other.slice(at, at + ngramLength))) shared += 1
+    for (let at = 0; at + ngramLength <= other.length; at += 1)
+      if (runs.has(other.slice(at, at + ngramLength))) shared += 1
     return shared > 0 && 4 * shared >= own.length + other.length
   }
 }

@@ -2,11 +2,13 @@
 // words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
 import {toDialledDigits} from './phone.ts'
-import {redactionMark, buildPhrasePattern, significantCharacters} from './phrases.ts'
+import {buildPhrasePattern, redactionMark, significantCharacters} from './phrases.ts'
 import {nameWithoutTitle} from './same-name.ts'
 import {thaiWordSegmenter} from './word-breaks.ts'
 
-export type PersonIdentifiers = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
+export type PersonIdentifiers = Record<'name' | 'address' | 'phone' | 'email', string | null> & {
+  nationalId?: string | null
+}
 
 /**
  * A passage that identifies a person. `isCertain` is false for a partial match, such as a first name that may be a
@@ -47,7 +49,9 @@ const wordsOfName = (name: string) => nameWithoutTitle(name.replace(/^\s*คุ�
 
 function namePatterns(name: string): MentionPattern[] {
   const words = wordsOfName(name)
-  const parts = [...new Set(words)].filter((word) => significantCharacters(word).length > 1).map((word) => `(${literal(word)})`)
+  const parts = [...new Set(words)]
+    .filter((word) => significantCharacters(word).length > 1)
+    .map((word) => `(${literal(word)})`)
   return [
     ...(words.length > 1 ? wholeValuePatterns(words.join('')) : []),
     ...parts.flatMap((part): MentionPattern[] => [
@@ -105,7 +109,10 @@ function isSeparateWord(text: string, start: number, found: string, name: string
   return endsWell && breaks.includes(start) && breaks.some((at) => at > start && at < end)
 }
 
-export function findPersonMentions(text: string, {name, address, phone, email, nationalId}: PersonIdentifiers): Mention[] {
+export function findPersonMentions(
+  text: string,
+  {name, address, phone, email, nationalId}: PersonIdentifiers,
+): Mention[] {
   const signs = [
     ...namePatterns(name ?? ''),
     ...phonePatterns(phone ?? ''),
@@ -178,7 +185,10 @@ export function redactMentions(text: string, mentions: readonly Mention[], mark 
 /**
  * Returns a function that redacts a shared text for one reader, hiding the mentions of all `people` except that reader.
  */
-export function redactOtherPeople(text: string, people: readonly (PersonIdentifiers | null)[]): (reader: PersonIdentifiers | null) => string {
+export function redactOtherPeople(
+  text: string,
+  people: readonly (PersonIdentifiers | null)[],
+): (reader: PersonIdentifiers | null) => string {
   const all = people.flatMap((person) => (person ? findPersonMentions(text, person) : []))
   return (reader) => {
     const own = reader && all.length > 0 ? findPersonMentions(text, reader) : []

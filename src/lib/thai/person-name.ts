@@ -14,10 +14,12 @@ export function readPersonName(text: string): ParsedPersonName {
   const name = cleanText(text)
   if (name === '') return {ok: false, problem: {key: 'person.name.missing'}}
   const found = invalidCharacter.exec(name)
-  if (found) return {ok: false, problem: {key: 'person.name.characters', values: {character: describeCharacter(found[0])}}}
+  if (found)
+    return {ok: false, problem: {key: 'person.name.characters', values: {character: describeCharacter(found[0])}}}
   if (!opening.test(name)) return {ok: false, problem: {key: 'person.name.noLetter'}}
   const length = [...name].length
-  if (length > maxNameLength) return {ok: false, problem: {key: 'person.name.tooLong', values: {length, longest: maxNameLength}}}
+  if (length > maxNameLength)
+    return {ok: false, problem: {key: 'person.name.tooLong', values: {length, longest: maxNameLength}}}
   return {ok: true, name}
 }
 

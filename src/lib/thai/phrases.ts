@@ -38,6 +38,11 @@ export function validateRedactionPhrases(phrases: readonly string[], texts: read
   const absent = phrases.filter((phrase) => !texts.some((text) => buildPhrasePattern(phrase).test(text)))
   const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
   return wrong.length > 0
-    ? [{field: 'phrases', message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: minPhraseLength}}}]
+    ? [
+        {
+          field: 'phrases',
+          message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: minPhraseLength}},
+        },
+      ]
     : []
 }

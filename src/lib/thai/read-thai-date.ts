@@ -77,7 +77,10 @@ function parseDateText(text: string, format: DateConvention): ParsedThaiDate | n
   return words ? readNamed(words, format) : null
 }
 
-function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateConvention): ParsedThaiDate {
+function readNumeric(
+  [, first, second, between = '', year = '']: RegExpExecArray,
+  format: DateConvention,
+): ParsedThaiDate {
   const [day, month] = format.monthFirst ? [second, first] : [first, second]
   const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
   return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : dateError('unreadable')

@@ -51,7 +51,8 @@ for (const [at, character] of [...latinMarks, ...thaiMarks].entries()) {
   registerElement(character, {...ignored, mark: String.fromCharCode(firstMark + at)})
 }
 for (const character of latin) registerElement(character.toUpperCase(), letter(letterWeights(character), 1, true))
-for (const [at, character] of [...'0123456789๐๑๒๓๔๕๖๗๘๙'].entries()) registerElement(character, letter(`${digit}${at % 10}`))
+for (const [at, character] of [...'0123456789๐๑๒๓๔๕๖๗๘๙'].entries())
+  registerElement(character, letter(`${digit}${at % 10}`))
 // Sara am sorts as sara aa and nikhahit, lakkhangyao as a variant of sara aa; paiyannoi and maiyamok are punctuation.
 registerElement('\u0e33', letter(letterWeights('\u0e32') + letterWeights('\u0e4d'), 2))
 registerElement('\u0e45', letter(letterWeights('\u0e32'), 1, true))
@@ -108,7 +109,8 @@ function addMark(key: Key, mark: string): void {
 /** Encodes the number of letters before a mark. A longer run gets a lower weight, because the mark comes later. */
 function encodeRunLength(length: number): string {
   if (length === 0) return ''
-  if (length > maxRunLength) return String.fromCharCode(firstMark - maxRunLength) + encodeRunLength(length - maxRunLength)
+  if (length > maxRunLength)
+    return String.fromCharCode(firstMark - maxRunLength) + encodeRunLength(length - maxRunLength)
   return String.fromCharCode(firstMark - length)
 }
 

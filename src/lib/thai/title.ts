@@ -48,7 +48,8 @@ const bare = (text: string): string => text.replace(/[ .()]/g, '')
 /** All ways to write a title, without dots, spaces and brackets, with the stored forms each may mean. */
 const titlesBySpelling = new Map<string, string[]>()
 for (const {title, aliases} of closedList) {
-  for (const form of [title, ...aliases]) titlesBySpelling.set(bare(form), [...(titlesBySpelling.get(bare(form)) ?? []), title])
+  for (const form of [title, ...aliases])
+    titlesBySpelling.set(bare(form), [...(titlesBySpelling.get(bare(form)) ?? []), title])
 }
 
 /** The stored form of a title written in full or abbreviated, with or without dots, spaces and brackets. */

@@ -59,7 +59,8 @@ export const pastedBlocks = (text: string): TypedBlock[] =>
  * Prefixes a text with a label. If the text has tabs, the label gets its own line, so that it does not become part of a
  * table cell.
  */
-export const prefixWithLabel = (label: string, text: string): string => `${label}${text.includes('\t') ? '\n' : ' '}${text}`
+export const prefixWithLabel = (label: string, text: string): string =>
+  `${label}${text.includes('\t') ? '\n' : ' '}${text}`
 
 /** Matches a quoted cell. Excel quotes cells that contain line breaks. */
 const quotedCell = /(?<=\t)"(?:[^"\t]|"")*"(?=\t|$)|^"(?:[^"\t]|"")*"(?=\t)/gm

@@ -3,4 +3,5 @@ import {once} from '#lib'
 
 export const thaiWordSegmenter = once(() => new Intl.Segmenter('th', {granularity: 'word'}))
 
-export const splitWords = (text: string): string[] => Array.from(thaiWordSegmenter().segment(text), ({segment}) => segment)
+export const splitWords = (text: string): string[] =>
+  Array.from(thaiWordSegmenter().segment(text), ({segment}) => segment)

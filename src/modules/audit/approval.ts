@@ -24,7 +24,8 @@ export const deputyApprovalRoute: RouteTemplate = {
 }
 
 /** Classifies who approved a document. A decision signed on delegated authority counts as the governor's. */
-const classifyApprover = ({office}: Pick<ApprovalResult, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
+const classifyApprover = ({office}: Pick<ApprovalResult, 'office'>): Approver =>
+  office === 'governor' ? 'governor' : 'other'
 
 /**
  * Returns the columns to update on a document when its approval request ends. A returned or recalled document becomes a

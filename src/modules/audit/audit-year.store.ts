@@ -9,7 +9,13 @@ import type {RiskAssessmentTable} from './tables.ts'
 export const listAuditYears = (db: Reader, unitId: string): Promise<RiskAssessmentTable[]> =>
   db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).orderBy('fiscalYear', 'desc').execute()
 
-const assessmentDefaults = {completedOn: null, completedByName: null, summary: null, frozenAt: null, correctingSince: null}
+const assessmentDefaults = {
+  completedOn: null,
+  completedByName: null,
+  summary: null,
+  frozenAt: null,
+  correctingSince: null,
+}
 
 /** Builds the summary row of a fiscal year that has no data yet. */
 export const emptyAuditYear = (unitId: string, fiscalYear: number): RiskAssessmentTable => ({
@@ -23,8 +29,11 @@ export const emptyAuditYear = (unitId: string, fiscalYear: number): RiskAssessme
   version: 1,
 })
 
-export const findAuditYearOrEmpty = (all: readonly RiskAssessmentTable[], unitId: string, year: number): RiskAssessmentTable =>
-  all.find(({fiscalYear}) => fiscalYear === year) ?? emptyAuditYear(unitId, year)
+export const findAuditYearOrEmpty = (
+  all: readonly RiskAssessmentTable[],
+  unitId: string,
+  year: number,
+): RiskAssessmentTable => all.find(({fiscalYear}) => fiscalYear === year) ?? emptyAuditYear(unitId, year)
 
 /**
  * Recounts a fiscal year's auditable areas and how many have a risk score. Call it after every change to the areas, in

@@ -2,7 +2,7 @@
 // open.
 
 import type {Module} from '#core'
-import {literalMessage, buildOverdueByAgency, maxBriefingLines} from '#services/briefing'
+import {buildOverdueByAgency, literalMessage, maxBriefingLines} from '#services/briefing'
 import {agenciesById} from './agencies.ts'
 import {countOpenFindings} from './follow-up/finding/board/board.counts.store.ts'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'

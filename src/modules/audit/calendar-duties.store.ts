@@ -1,7 +1,7 @@
 // The audit unit's yearly duties: the annual plan, the annual report, the charter review and the confirmation of
 // independence.
 
-import {singleActSubject, defineCalendarDuty, factsOncePerYear, factsSincePreviousAct} from '#modules/compliance'
+import {defineCalendarDuty, factsOncePerYear, factsSincePreviousAct, singleActSubject} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
 import {annualReportForm} from './follow-up/annual-report/resolving-forms.ts'
@@ -9,7 +9,7 @@ import {listIndependenceConfirmationDates} from './planning/auditor/auditor.stor
 import {auditorsPath, independenceRule} from './planning/auditor/auditor.ts'
 import {independenceResolvingForm} from './planning/auditor/resolving-forms.ts'
 import {listCharterReviewActs, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
-import {chartersPath, charterReviewRule} from './planning/charter/audit-charter.ts'
+import {charterReviewRule, chartersPath} from './planning/charter/audit-charter.ts'
 import {charterReviewResolvingForm} from './planning/charter/resolving-forms.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'

@@ -15,7 +15,11 @@ import {scheduleYearPath} from './planning/schedule/slot.ts'
  */
 const maxDeadlines = 200
 
-async function loadScheduleEntries({db}: Deps, {ability, actor}: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
+async function loadScheduleEntries(
+  {db}: Deps,
+  {ability, actor}: Caller,
+  days: CalendarRange,
+): Promise<CalendarEntry[]> {
   if (!actor.officialId || !canSome(ability, 'read', 'Engagement')) return []
   return (await listAuditorCalendarSlots(db, ability, actor.officialId, days)).map((slot) => ({
     key: `slot-${slot.id}`,
@@ -39,14 +43,23 @@ const deadlineEntry = (what: string, id: string, href: string, day: string | nul
 
 async function loadAgencyDeadlines({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'deliver', 'DocumentRequest')) return []
-  const [requests, findings] = await Promise.all([listUndeliveredRequests(db, ability, maxDeadlines), listAgencyOpenFindings(db, ability, maxDeadlines)])
+  const [requests, findings] = await Promise.all([
+    listUndeliveredRequests(db, ability, maxDeadlines),
+    listAgencyOpenFindings(db, ability, maxDeadlines),
+  ])
   return [
     ...requests.flatMap(({id, dueOn}) => deadlineEntry('request', id, agencyRequestPath(id), dueOn)),
     ...findings.flatMap(({id, state, nextDueOn, doneReportedOn}) =>
-      doneReportedOn ? [] : deadlineEntry(state === 'issued' ? 'answer' : 'action', id, agencyFindingPath(id), nextDueOn),
+      doneReportedOn
+        ? []
+        : deadlineEntry(state === 'issued' ? 'answer' : 'action', id, agencyFindingPath(id), nextDueOn),
     ),
   ]
 }
 
-export const loadAuditCalendarEntries = async (deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> =>
+export const loadAuditCalendarEntries = async (
+  deps: Deps,
+  caller: Caller,
+  days: CalendarRange,
+): Promise<CalendarEntry[]> =>
   (await Promise.all([loadScheduleEntries(deps, caller, days), loadAgencyDeadlines(deps, caller)])).flat()

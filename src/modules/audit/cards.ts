@@ -1,10 +1,14 @@
 import type {Module, Reader} from '#core'
-import {cardIfUnrecorded, type OverviewCard, buildOverviewCard} from '#services/briefing'
+import {buildOverviewCard, cardIfUnrecorded, type OverviewCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {listCarriedOverEngagements, countEngagementsByState, listUnopenedPlanItems} from './fieldwork/engagement/engagement-list.store.ts'
+import {
+  countEngagementsByState,
+  listCarriedOverEngagements,
+  listUnopenedPlanItems,
+} from './fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
@@ -28,7 +32,10 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
-  const [counts, unopened] = await Promise.all([countEngagementsByState(db, ability, year), listUnopenedPlanItems(db, unitId, year)])
+  const [counts, unopened] = await Promise.all([
+    countEngagementsByState(db, ability, year),
+    listUnopenedPlanItems(db, unitId, year),
+  ])
   const carried = await listCarriedOverEngagements(db, ability, {year})
   // As in the annual report, a carried-over engagement does not count as this year's work if it was reported in its
   // original year after all.

@@ -11,7 +11,12 @@ import {lockDraftLongTermPlan} from './planning/long-term-plan/long-term-audit-p
 import {deleteLongTermItems, longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {listLongTermItems} from './planning/long-term-plan/long-term-item.store.ts'
 import {lockDraftAnnualPlan} from './planning/plan/annual-audit-plan.actions.ts'
-import {deleteDraftPlanEdition, listAnnualPlanEditions, planHasEngagements, annualAuditPlans} from './planning/plan/annual-audit-plan.store.ts'
+import {
+  annualAuditPlans,
+  deleteDraftPlanEdition,
+  listAnnualPlanEditions,
+  planHasEngagements,
+} from './planning/plan/annual-audit-plan.store.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
 
 export type DraftDiscard = {reason: string; version: number}

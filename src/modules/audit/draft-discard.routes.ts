@@ -16,7 +16,7 @@ import {formatLongTermPlanName} from './planning/long-term-plan/long-term-audit-
 import {longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlansPath} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {formatAnnualPlanName} from './planning/plan/annual-audit-plan.page.ts'
-import {listAnnualPlanEditions, annualAuditPlans} from './planning/plan/annual-audit-plan.store.ts'
+import {annualAuditPlans, listAnnualPlanEditions} from './planning/plan/annual-audit-plan.store.ts'
 import {planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 
 type Draft = {name: string; state: string; version: number}
@@ -58,7 +58,12 @@ const draftKinds: DraftKind[] = [
     async find(db, ability, id, t) {
       const row = await longTermPlans.one(db, ability, id)
       if (row && !can(ability, 'draft', 'LongTermAuditPlan', row)) throw forbidden()
-      return row && {...row, name: `${formatLongTermPlanName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`}
+      return (
+        row && {
+          ...row,
+          name: `${formatLongTermPlanName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`,
+        }
+      )
     },
     discard: (tx, id, input) => discardLongTermDraft(tx, id, input).then(() => longTermPlansPath),
   },

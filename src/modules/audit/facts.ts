@@ -24,7 +24,9 @@ const auditUnit: Subject = {
   },
 }
 
-const distinctSubjectIds = (events: readonly RecordedEvent[]): string[] => [...new Set(events.map(({subjectId}) => subjectId))]
+const distinctSubjectIds = (events: readonly RecordedEvent[]): string[] => [
+  ...new Set(events.map(({subjectId}) => subjectId)),
+]
 
 /**
  * Supplies the facts about audit units to the compliance rules. Whom a unit reports to is read from the unit hierarchy.

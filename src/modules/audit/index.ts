@@ -34,7 +34,7 @@ import {exportFindingsJob} from './follow-up/finding/board/board.ts'
 import {findingEditionMatter} from './follow-up/finding/edition/edition.ts'
 import {offeredFindings} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
-import {tortAccessListener, loadTortAccessLists} from './follow-up/tort/tort.ties.ts'
+import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
@@ -52,9 +52,10 @@ import {taskSources} from './task-sources.ts'
 import {auditTaskCalendarEntry} from './tasks/deadline.ts'
 
 export {deputyApprovalRoute, governorApprovalRoute} from './approval.ts'
+export {buildAuditorStatuses} from './auditor-status.ts'
 export {addDestroyedDataNotice} from './disposal/gap.store.ts'
 export {loadConductRows} from './fieldwork/conduct/conduct.store.ts'
-export {type AuditUnitConduct, type ConductRows, buildAuditUnitConduct} from './fieldwork/conduct/conduct.ts'
+export {type AuditUnitConduct, buildAuditUnitConduct, type ConductRows} from './fieldwork/conduct/conduct.ts'
 export {type ConductRecords, conductRecordLinks} from './fieldwork/conduct/record-link.ts'
 export {
   type CompletedEngagement,
@@ -68,19 +69,18 @@ export {listAuditUnitSigners} from './fieldwork/paper/signer.store.ts'
 export {listAuditUnitKin} from './fieldwork/team/auditor-kin.store.ts'
 export {findingAgeBand, findingAgeBands} from './follow-up/annual-report/annual-report.ts'
 export {applyOfficeWording, defineAuditMemorandum} from './memorandum.ts'
-export {requireOwnAuditUnit, listOwnAuditUnits} from './own-unit.ts'
-export {type ApprovalRef, listApprovalRefs, auditProposalForm} from './paper-refs.ts'
+export {listOwnAuditUnits, requireOwnAuditUnit} from './own-unit.ts'
+export {type ApprovalRef, auditProposalForm, listApprovalRefs} from './paper-refs.ts'
 export {
   type AuditUnit,
-  loadAuditorBatch,
   auditUnitNames,
   auditUnits,
+  loadAuditorBatch,
   presentAuditorIds,
 } from './planning/auditor/auditor.store.ts'
 export {loadPlanningProgress} from './planning/new-year/new-year.store.ts'
 export {requireAuditors} from './set-up.ts'
 export {loadRecordWarningNotes} from './signer-notes.ts'
-export {buildAuditorStatuses} from './standing.ts'
 
 export const audit: Module = {
   name: 'audit',
@@ -104,7 +104,7 @@ export const audit: Module = {
     (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermPlanMemoTemplate,
     (await import('./planning/plan/annual-audit-plan.paper.ts')).annualPlanMemoTemplate,
     (await import('./fieldwork/engagement/notice.page.ts')).auditNoticeLetter,
-    (await import('./fieldwork/engagement/new-days.paper.ts')).rescheduleLetter(),
+    (await import('./fieldwork/engagement/reschedule-letter.paper.ts')).rescheduleLetter(),
     (await import('./fieldwork/team/disclosure.paper.ts')).disclosureMemo,
     (await import('./planning/risk/risk-assessment.paper.ts')).riskMemo,
     (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).engagementFollowUpMemo,
@@ -122,7 +122,8 @@ export const audit: Module = {
     [longTermMatter]: async () =>
       (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
     [charterMatter]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
-    [findingEditionMatter]: async () => (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
+    [findingEditionMatter]: async () =>
+      (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
     [engagementReportMatter]: async () => (await import('./fieldwork/report/report.paper.ts')).engagementReportApproval,
     [annualReportMatter]: async () =>
       (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportApproval,
@@ -143,7 +144,8 @@ export const audit: Module = {
     [`${planMatter}-approved`]: async () => (await import('./from-paper/plan.actions.ts')).annualPlanApprovedAct,
     'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).risksAssessedAct,
     [`${charterMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).charterApprovedAct,
-    [`${longTermMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedAct,
+    [`${longTermMatter}-approved`]: async () =>
+      (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedAct,
   },
   records,
   imports: {

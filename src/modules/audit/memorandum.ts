@@ -4,19 +4,19 @@
 import type {Caller, Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
-  parseDecisionContent,
-  listRecordDecisions,
-  isIssuedState,
-  loadLetterhead,
   buildMemorandumModel,
-  loadOfficeNames,
   formatOfficePosition,
+  isIssuedState,
+  listRecordDecisions,
+  loadLetterhead,
+  loadOfficeNames,
+  parseDecisionContent,
   unarchivedApprovalsQuery,
 } from '#services/approvals'
 import {
+  type BuiltDocument,
   type DocumentBody,
   type DocumentTemplate,
-  type BuiltDocument,
   type RequireAuthor,
   rewordedBody,
   type Wording,

@@ -1,8 +1,8 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {requireDueDate, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, type PageReader, type Routes, getPageReader, show} from '#web'
+import {type Ctx, getPageReader, type PageReader, type Routes, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {findAuditYearOrEmpty, listAuditYears} from './audit-year.store.ts'
 import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
@@ -10,10 +10,10 @@ import {requireOwnAuditUnit} from './own-unit.ts'
 import {listUnitCharters} from './planning/charter/audit-charter.store.ts'
 import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
 import {listLongTermPlansCoveringYear} from './planning/long-term-plan/long-term-audit-plan.store.ts'
-import {listAnnualPlanEditions, findAnnualPlanByYear} from './planning/plan/annual-audit-plan.store.ts'
-import {planPath, plansPath, fiscalYearBeingPlanned} from './planning/plan/annual-audit-plan.ts'
+import {findAnnualPlanByYear, listAnnualPlanEditions} from './planning/plan/annual-audit-plan.store.ts'
+import {fiscalYearBeingPlanned, planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
-import {unscoredAreasWarning, riskPath} from './planning/risk/risk-assessment.ts'
+import {riskPath, unscoredAreasWarning} from './planning/risk/risk-assessment.ts'
 import {readUniverseFilter, universePath} from './planning/universe/auditable.ts'
 import {yearLinks} from './planning/universe/universe.page.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
@@ -90,7 +90,9 @@ function buildPlanningSteps(read: OverviewData, lang: PageReader['lang'], t: Tra
       concluded !== null && assessed === things,
       `${riskPath}?year=${year}`,
       concluded
-        ? [t('audit.overview.concluded', {day: concluded}), unscoredAreasWarning(assessment, t)].filter(Boolean).join(' · ')
+        ? [t('audit.overview.concluded', {day: concluded}), unscoredAreasWarning(assessment, t)]
+            .filter(Boolean)
+            .join(' · ')
         : t('audit.risk.progress', {count: assessed, of: things}),
     ),
     step(
@@ -164,6 +166,11 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const reader = getPageReader(ctx, deps)
   // The year is capped at the current fiscal year, because from July the page defaults to the next one.
-  const earlier = await listUnfinishedEarlierAudits(db, unit.id, {year: Math.min(year, fiscalYearOf(reader.today))}, reader)
+  const earlier = await listUnfinishedEarlierAudits(
+    db,
+    unit.id,
+    {year: Math.min(year, fiscalYearOf(reader.today))},
+    reader,
+  )
   show(ctx, deps, 'audit/overview', {...overviewPage(read, reader), earlier})
 }

@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 
 /**
  * Returns the path of the form that corrects or withdraws an act, such as an approval. Returns null if the act was not

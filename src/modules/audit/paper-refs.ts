@@ -1,7 +1,13 @@
 // Lists a record's approval requests for its page, and builds the form that submits the record for approval.
 
 import type {Reader, Translate} from '#core'
-import {type ApprovalKind, type DecisionTable, decisionPath, listRecordDecisions, buildProposalForm} from '#services/approvals'
+import {
+  type ApprovalKind,
+  buildProposalForm,
+  type DecisionTable,
+  decisionPath,
+  listRecordDecisions,
+} from '#services/approvals'
 import {draftCallout} from '#services/documents'
 
 export type ApprovalRef = {

@@ -1,7 +1,7 @@
 // The warnings that the pages of plans and engagements show in addition to compliance results. They are also printed
 // for the signer.
 import {type Ability, can, type Deps, type Module, translator} from '#core'
-import {findVisibleDecision, findOpenDecision} from '#services/approvals'
+import {findOpenDecision, findVisibleDecision} from '#services/approvals'
 import type {Lang} from '#thai'
 import {engagementById, isDroppedFromPlan} from './fieldwork/engagement/engagement.store.ts'
 import {lateAnswerWarnings} from './fieldwork/report/report-since.page.ts'

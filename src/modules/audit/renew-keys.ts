@@ -7,6 +7,8 @@ export const rebuildAuditSortKeys: JobRunner = async (deps, run) => {
   const auditables = await rebuildDerivedKeys(deps, run, 'auditable', ({agencyId, name}) => ({
     sortKey: sortKey(units.get(agencyId)?.name ?? '', name),
   }))
-  const templates = await rebuildDerivedKeys(deps, run, 'procedureTemplate', ({subject}) => ({sortKey: sortKey(subject, '')}))
+  const templates = await rebuildDerivedKeys(deps, run, 'procedureTemplate', ({subject}) => ({
+    sortKey: sortKey(subject, ''),
+  }))
   return run.signal.aborted ? null : {rows: auditables + templates}
 }

@@ -24,10 +24,18 @@ const auditTeam: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   async of(db, {officialId}, day, t) {
-    const places = Map.groupBy(await store.listAuditorMembershipsFrom(db, officialId, day), ({engagementId}) => engagementId)
+    const places = Map.groupBy(
+      await store.listAuditorMembershipsFrom(db, officialId, day),
+      ({engagementId}) => engagementId,
+    )
     return [...places].map(([id, rows]) => {
       const row = rows.find(({role}) => role === 'lead') ?? rows[0]!
-      return {id, label: `${engagementLabel(row)} · ${t(`team.role.${row.role}`)}`, href: teamPath(id), ...engagementPermissions(row)}
+      return {
+        id,
+        label: `${engagementLabel(row)} · ${t(`team.role.${row.role}`)}`,
+        href: teamPath(id),
+        ...engagementPermissions(row),
+      }
     })
   },
   pass: act.handOverTeamMembership,
@@ -52,7 +60,8 @@ const auditDays: ResponsibilityKind = {
     (await store.listAuditorSlotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
       label: t('auditHandover.daysOf', {title: engagementLabel(row), fromDay: fromDay < day ? day : fromDay, toDay}),
-      continues: (label) => label.startsWith(engagementLabel(row)) && label.endsWith(` ${formatDay(toDay, 'th', 'short')}`),
+      continues: (label) =>
+        label.startsWith(engagementLabel(row)) && label.endsWith(` ${formatDay(toDay, 'th', 'short')}`),
       href: slotPath(id),
       ...engagementPermissions(row),
     })),
@@ -99,10 +108,12 @@ const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAu
 const plannedAudit: ResponsibilityKind = {
   label: 'auditHandover.plannedItems',
   columns: ['plan_item.auditors'],
-  of: async (db, {officialId}, day) => (await store.listAuditorUnstaffedItems(db, officialId, day)).map(toPlannedItemResponsibility),
+  of: async (db, {officialId}, day) =>
+    (await store.listAuditorUnstaffedItems(db, officialId, day)).map(toPlannedItemResponsibility),
   pass: act.handOverApprovedPlanItem,
   back: {
-    of: async (db, {officialId}) => (await store.listAuditorOpenedItems(db, officialId)).map(toPlannedItemResponsibility),
+    of: async (db, {officialId}) =>
+      (await store.listAuditorOpenedItems(db, officialId)).map(toPlannedItemResponsibility),
     pass: act.restoreApprovedPlanItem,
   },
 }

@@ -2,7 +2,7 @@
 // to the agency's own pages.
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
-import {createIndexedSource, type SearchSource, parseSearchCursor} from '#services/search'
+import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
 import {bangkokDay, searchText} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
@@ -190,7 +190,9 @@ const requestLetters = createIndexedSource({
   may: (ability) => canSome(ability, 'read', 'DocumentRequest'),
   readable: (ability) => visible(ability, 'read', 'DocumentRequest', 'documentRequest'),
   show: ({id, letter, engagementId, unitId, what}, ability, lang) => ({
-    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? documentRequestsPath(engagementId) : agencyRequestPath(id),
+    href: can(ability, 'read', 'DocumentRequest', {unitId})
+      ? documentRequestsPath(engagementId)
+      : agencyRequestPath(id),
     title: letter ?? '',
     under: `${translator(lang)('auditee.request.one')} · ${what.slice(0, 120)}`,
   }),

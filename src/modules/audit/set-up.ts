@@ -26,4 +26,6 @@ export const requireAuditors =
 /** Builds a refusal's `detail` with a link to the plan page at `href`, where the user can fix the plan's items. */
 export const planItemsRemedy = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
 
-export const universeRemedy = (year: number) => ({remedy: {label: 'auditStart.universe.label', href: universeYearPath(year)}})
+export const universeRemedy = (year: number) => ({
+  remedy: {label: 'auditStart.universe.label', href: universeYearPath(year)},
+})

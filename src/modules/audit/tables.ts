@@ -1,4 +1,4 @@
-import type {ApprovalColumns, PublicationColumns, AuditRecordedColumns} from './paper-columns.ts'
+import type {ApprovalColumns, AuditRecordedColumns, PublicationColumns} from './paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -48,7 +48,8 @@ export type AuditorTrainingTable = AuditRecordedColumns &
   }
 
 /** An auditor's acknowledgement of the code of ethics. */
-export type AuditorAcknowledgementTable = AuditRecordedColumns & ForYear & {id: string; officialId: string; acknowledgedOn: string}
+export type AuditorAcknowledgementTable = AuditRecordedColumns &
+  ForYear & {id: string; officialId: string; acknowledgedOn: string}
 
 /** The head's confirmation that the audit unit is independent. */
 export type IndependenceConfirmationTable = AuditRecordedColumns &

@@ -1,4 +1,4 @@
-import {type TaskSource, defineTaskSource, whoCan} from '#services/tasks'
+import {defineTaskSource, type TaskSource, whoCan} from '#services/tasks'
 import {reviewTasks} from './fieldwork/paper/review.tasks.ts'
 import {agencyTasks} from './follow-up/auditee/tasks.ts'
 import {followUpTasks} from './follow-up/finding/board/board.tasks.ts'

@@ -2,7 +2,7 @@
 // the fiscal year towards which it counts.
 import type {Deps, Tx} from '#core'
 import {invalid} from '#lib'
-import {type YearlyDutyRef, oldestOverdueYear} from '#modules/compliance'
+import {oldestOverdueYear, type YearlyDutyRef} from '#modules/compliance'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, withQuery} from '#web'
 import {problemAt} from '#web/fields'

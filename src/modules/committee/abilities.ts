@@ -1,5 +1,12 @@
 import type {DefineAbilities} from '#core'
-import {barredItemsKey, barredOriginsKey, barredProjectsKey, entrustedItemsKey, entrustedMeetingsKey, secretPaperItemsKey} from './ties.ts'
+import {
+  barredItemsKey,
+  barredOriginsKey,
+  barredProjectsKey,
+  entrustedItemsKey,
+  entrustedMeetingsKey,
+  secretPaperItemsKey,
+} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {

@@ -2,7 +2,7 @@
 // not checked.
 import type {Reader} from '#core'
 import type {ResolvingFormContext} from '#core/rules'
-import {defineCalendarDuty, type DutyPeriodData} from '#modules/compliance'
+import {type DutyPeriodData, defineCalendarDuty} from '#modules/compliance'
 import {committeesPath} from './committee/committee.ts'
 import {meetingsPath, pastMeetingPath} from './meeting/meeting.ts'
 

@@ -21,5 +21,9 @@ async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry
   )
 }
 
-export const committeeCalendarEntries = async (deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> =>
+export const committeeCalendarEntries = async (
+  deps: Deps,
+  caller: Caller,
+  days: CalendarRange,
+): Promise<CalendarEntry[]> =>
   (await Promise.all([listMeetingCalendarEntries(deps, caller, days), taskEntries(deps, caller)])).flat()

@@ -1,15 +1,15 @@
 // The API description of the list of meetings.
 import {
+  type ApiListDescription,
   arrangementQuery,
   badge,
-  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
   opaqueObjects,
-  text,
   pickListFields,
+  text,
   year,
 } from '#services/api'
 import {meetingsPath} from './meeting/meeting.ts'

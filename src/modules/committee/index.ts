@@ -18,7 +18,7 @@ import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, syncSeatAccessJob} from './committee/committee.ts'
-import {syncAllSeatAccess, scheduleSeatAccessSync} from './committee/member-access.actions.ts'
+import {scheduleSeatAccessSync, syncAllSeatAccess} from './committee/member-access.actions.ts'
 import {firstSteps} from './first-steps.ts'
 import {createFollowUpListener} from './follow-up/follow-up.listener.ts'
 import {buildMembersImport} from './from-paper/member-import.actions.ts'
@@ -48,20 +48,26 @@ import {taskSources} from './task-sources.ts'
 import {loadCommitteeActorLinks} from './ties.ts'
 
 export {matchInterestConflicts} from './agenda/recusal.ts'
+export {committeesOfKind, findCommitteeName, listRecentHeldMeetings} from './committee-lookup.store.ts'
 export {findMeetingCalendarEntry} from './meeting/meeting.calendar.ts'
 export type {MatterRecipient} from './offer/source.actions.ts'
 export {
   addMatterParties,
+  listMatterRecipients,
   makeMatterSecret,
   offerSecretMatter,
-  listMatterRecipients,
   placeOfferWithoutSecretary,
   withdrawOfferedMatter,
 } from './offer/source.actions.ts'
-export {committeeOfProvince, findItemOfPendingMeeting, type OfferedMatter, listOfferedMatters, listScheduledMeetings} from './offer/source.store.ts'
-export {formatResolutionText} from './resolution/decided.ts'
-export {noPenalty, type Penalty, penalties, parsePenalties} from './resolution/penalty.ts'
-export {findCommitteeName, committeesOfKind, listRecentHeldMeetings} from './screened.store.ts'
+export {
+  committeeOfProvince,
+  findItemOfPendingMeeting,
+  listOfferedMatters,
+  listScheduledMeetings,
+  type OfferedMatter,
+} from './offer/source.store.ts'
+export {noPenalty, type Penalty, parsePenalties, penalties} from './resolution/penalty.ts'
+export {formatResolutionText} from './resolution/resolution-wording.ts'
 
 export const committee: Module = {
   name: 'committee',
@@ -75,7 +81,10 @@ export const committee: Module = {
     assignmentAbilities(define)
   },
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
-  ties: async (...args) => ({...(await loadCommitteeActorLinks(...args)), ...(await loadAssignmentAccessLists(...args))}),
+  ties: async (...args) => ({
+    ...(await loadCommitteeActorLinks(...args)),
+    ...(await loadAssignmentAccessLists(...args)),
+  }),
   pages: {
     under: ['committees', 'meetings', 'resolutions', 'assignments', 'oversight'],
     read: async () => (await import('./routes.ts')).routes,
@@ -117,7 +126,10 @@ export const committee: Module = {
     {hears: [agendaItemSubject], listen: archiveChangedAgenda(deps)},
     {hears: [agendaItemSubject], listen: syncAgendaAttachments(deps)},
     {hears: [agendaItemSubject], listen: scheduleEnclosureRendering},
-    {hears: [agendaItemSubject, resolutionSubject, meetingSubject, 'OversightProject'], listen: createFollowUpListener(deps)},
+    {
+      hears: [agendaItemSubject, resolutionSubject, meetingSubject, 'OversightProject'],
+      listen: createFollowUpListener(deps),
+    },
     {hears: [agendaItemSubject, resolutionSubject, meetingSubject, minutesSubject], listen: schedulePackNumbering},
     {hears: ['Official'], listen: scheduleSeatAccessSync},
     {hears: ['Order'], listen: handleOrderSecrecyEvents},

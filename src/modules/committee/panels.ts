@@ -1,7 +1,7 @@
 import type {PanelLoader} from '#web'
 import {meetingMemberPanels} from './meeting/members.panel.ts'
 import {minutesPanels} from './minutes/minutes.panel.ts'
-import {offerPanels, memberProposalPanels} from './offer/offer.panel.ts'
+import {memberProposalPanels, offerPanels} from './offer/offer.panel.ts'
 import {oversightPanels} from './oversight/oversight.panel.ts'
 import {questionPanels} from './question/question.panel.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'

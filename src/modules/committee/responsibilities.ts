@@ -2,14 +2,19 @@
 // automatically. A member's questions and proposals are not handed over, and still wait for the secretary.
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict} from '#lib'
-import type {ResponsibilityTransfer, Responsibility, ResponsibilityKind} from '#services/handover'
+import type {Responsibility, ResponsibilityKind, ResponsibilityTransfer} from '#services/handover'
 import {addDays} from '#thai'
 import {listOfficialOpenTasks} from './assignment/assignment.store.ts'
-import {assignedTaskPath, truncateToOneLine, resolutionTaskSubject} from './assignment/assignment.ts'
+import {assignedTaskPath, resolutionTaskSubject, truncateToOneLine} from './assignment/assignment.ts'
 import {committeePath} from './committee/committee.ts'
-import {endCommitteeMembership, membershipEndWithdrawal, memberWithdrawal, appointCommitteeMember} from './committee/member.actions.ts'
+import {
+  appointCommitteeMember,
+  endCommitteeMembership,
+  membershipEndWithdrawal,
+  memberWithdrawal,
+} from './committee/member.actions.ts'
 import {listCommitteeSeats} from './committee/member.store.ts'
-import {committeeMembers, selectSeatsByHolder, listSeatsToHandOver} from './committee/member-record.store.ts'
+import {committeeMembers, listSeatsToHandOver, selectSeatsByHolder} from './committee/member-record.store.ts'
 import {reassignResolutionTask} from './register/register.actions.ts'
 
 type Seat = Awaited<ReturnType<typeof listSeatsToHandOver>>[number]
@@ -26,7 +31,9 @@ const toResponsibility = ({seatId, capacity, ...committee}: Seat, t: Translate):
 const seatsWhere =
   (matches: (capacity: string) => boolean): ResponsibilityKind['of'] =>
   async (db, holder, day, t) =>
-    (await listSeatsToHandOver(db, holder, day)).filter(({capacity}) => matches(capacity)).map((row) => toResponsibility(row, t))
+    (await listSeatsToHandOver(db, holder, day))
+      .filter(({capacity}) => matches(capacity))
+      .map((row) => toResponsibility(row, t))
 
 /**
  * Undoes the handover of a seat. A successor who has already served keeps that period, and the original member is then
@@ -50,7 +57,8 @@ const seat: ResponsibilityKind = {
   mayLapse: true,
   of: seatsWhere((capacity) => capacity !== 'elected'),
   back: {
-    of: async (db, holder, t) => (await selectSeatsByHolder(db, holder).execute()).map((row) => toResponsibility(row, t)),
+    of: async (db, holder, t) =>
+      (await selectSeatsByHolder(db, holder).execute()).map((row) => toResponsibility(row, t)),
     pass: returnSeat,
   },
   async pass(tx, {id, to, day, reason}) {
@@ -80,7 +88,8 @@ const resolutionTask: ResponsibilityKind = {
       id: row.id,
       label: `${truncateToOneLine(row.what)} · ${row.committeeName}`,
       href: assignedTaskPath(row.id),
-      mayRead: (ability) => can(ability, 'read', 'Resolution', row) || can(ability, 'answer', resolutionTaskSubject, row),
+      mayRead: (ability) =>
+        can(ability, 'read', 'Resolution', row) || can(ability, 'answer', resolutionTaskSubject, row),
       mayPass: (ability) => can(ability, 'edit', 'Resolution', row),
       secret: row.secrecy !== 'open' || row.committeeKind === 'fact-finding' || row.sourceSubject === 'DocketStep',
     })),

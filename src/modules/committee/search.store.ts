@@ -1,8 +1,8 @@
 // The global search sources of committees: meetings, resolutions (which have their own index), and letter numbers.
 
 import {canSome, type Reader, visible} from '#core'
-import {createIndexedSource, type SearchSource, parseSearchCursor} from '#services/search'
-import {enclosureSearchSource, agendaItemSearchSource, formatMeetingSearchLabel} from './agenda/agenda-search.store.ts'
+import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
+import {agendaItemSearchSource, enclosureSearchSource, formatMeetingSearchLabel} from './agenda/agenda-search.store.ts'
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
 import {draftLetterNumber} from './oversight/letter.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
@@ -32,7 +32,11 @@ const resolutions: SearchSource = {
   may: (ability) => canSome(ability, 'read', resolutionSubject),
   async find(db, ability, question) {
     const {spaced, from, limit} = question
-    const found = await findResolutionsByTerms(db, ability, spaced, {...parseSearchCursor(question), ...(from && {from}), limit})
+    const found = await findResolutionsByTerms(db, ability, spaced, {
+      ...parseSearchCursor(question),
+      ...(from && {from}),
+      limit,
+    })
     return found.map((row) => ({
       href: resolutionPath(row.id),
       title: row.title,

@@ -1,5 +1,5 @@
 import {hasRole} from '#core'
-import {anyAudience, type TaskSource, defineTaskSource, whoCan} from '#services/tasks'
+import {anyAudience, defineTaskSource, type TaskSource, whoCan} from '#services/tasks'
 import {agendaChangeTasks} from './agenda/agenda-change.ts'
 import {assignmentTasks} from './assignment/assignment.tasks.ts'
 import {committeeTasks} from './committee/committee.tasks.ts'
@@ -28,7 +28,11 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(whoCan('read', 'MemberProposal'), proposalOutcomeTasks),
   defineTaskSource(whoCan('edit', 'Meeting'), departedInviteeTasks),
   defineTaskSource(
-    anyAudience(whoCan('answer', 'ResolutionTask'), whoCan('answer', 'OversightLetter'), whoCan('edit', 'OversightProject')),
+    anyAudience(
+      whoCan('answer', 'ResolutionTask'),
+      whoCan('answer', 'OversightLetter'),
+      whoCan('edit', 'OversightProject'),
+    ),
     assignmentTasks,
   ),
 ]

@@ -63,7 +63,10 @@ export async function listItemsBarredToSeat(
  * Returns the IDs of a meeting's items that are secret or from which someone is barred. These must not appear where
  * everyone can see them, as on the projector or the printed agenda.
  */
-export async function findRestrictedItemIds(db: Reader, meeting: {id: string; committeeId: string}): Promise<Set<string>> {
+export async function findRestrictedItemIds(
+  db: Reader,
+  meeting: {id: string; committeeId: string},
+): Promise<Set<string>> {
   const items = db.selectFrom('agendaItem').select('id').where('committeeId', '=', meeting.committeeId)
   const members = db.selectFrom('recusal').select('itemId').where('kept', '=', 0).where('liftedAt', 'is', null)
   const keepers = db.selectFrom('keeperRecusal').select('itemId').where('liftedAt', 'is', null)
@@ -80,7 +83,10 @@ export async function findRestrictedItemIds(db: Reader, meeting: {id: string; co
 export async function listItemsBarredToOwner(db: Reader, actor: Actor): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
   const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
-  return withFollowUpItemIds(db, [...naming.map(({itemId}) => itemId), ...(await listItemsBarredToActor(db, actor, seats))])
+  return withFollowUpItemIds(db, [
+    ...naming.map(({itemId}) => itemId),
+    ...(await listItemsBarredToActor(db, actor, seats)),
+  ])
 }
 
 const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>

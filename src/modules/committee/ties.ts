@@ -1,15 +1,15 @@
 // The ID lists that committee permissions use: the items hidden from a recused user, and the items that a chair manages
 // in place of the secretary.
 
-import {hasRole, type ActorLinks, type LoadActorLinks} from '#core'
+import {type ActorLinks, hasRole, type LoadActorLinks} from '#core'
 import {pluckIds} from '#lib'
 import {
+  itemsFollowedUpBy,
   listItemsBarredToActor,
   listItemsManagedByChair,
-  itemsFollowedUpBy,
+  listSecretPaperItems,
   projectsFollowedUpBy,
   seatsOfActor,
-  listSecretPaperItems,
   withFollowUpItemIds,
 } from './ties.store.ts'
 

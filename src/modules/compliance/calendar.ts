@@ -10,7 +10,11 @@ import {listUpcomingRuleDeadlines} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-export async function listLegalDeadlineEntries(deps: Deps, {actor, ability}: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
+export async function listLegalDeadlineEntries(
+  deps: Deps,
+  {actor, ability}: Caller,
+  days: CalendarRange,
+): Promise<CalendarEntry[]> {
   const ownSubjects = listRuleSubjects(deps.modules).filter(
     ({keeper, secret}) => !secret && keeper && hasRole(actor, keeper),
   )

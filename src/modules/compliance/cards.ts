@@ -1,5 +1,5 @@
 import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
-import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
+import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
@@ -9,9 +9,9 @@ import {loadCheckState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
 import {defaultForecastDays} from './forecast/forecast.ts'
-import {buildResultViewContext} from './reading.ts'
-import {sumResultCounts, countVisibleResults} from './result-counts.store.ts'
+import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
+import {buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
@@ -34,7 +34,11 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
   const until = addDays(today, defaultForecastDays)
   const coming =
     until <= (forecastUntil ?? '')
-      ? countForecastByWeek(await listVisibleForecast(deps, buildResultViewContext(deps, ability, lang), today, until), today, until)
+      ? countForecastByWeek(
+          await listVisibleForecast(deps, buildResultViewContext(deps, ability, lang), today, until),
+          today,
+          until,
+        )
       : null
   const current = await visibleCurrentResults(db, deps, ability)
   const counts = await countVisibleResults(db, deps, ability)

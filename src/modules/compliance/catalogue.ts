@@ -34,7 +34,9 @@ const officeCatalogueCache = createObjectCache<object, OfficeCatalogue>(1)
 export function currentRuleCatalogue(deps: LawDeps): OfficeCatalogue {
   const {changes, today} = deps.officeLaw
   const shipped = shippedCatalogue(deps)
-  return changes.length === 0 ? shipped : officeCatalogueCache(changes, today, () => applyRuleChanges(shipped, changes, today))
+  return changes.length === 0
+    ? shipped
+    : officeCatalogueCache(changes, today, () => applyRuleChanges(shipped, changes, today))
 }
 
 /**

@@ -1,10 +1,10 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Caller, type Database, type Deps, type Tx, transact} from '#core'
-import {type Outcome, ruleOutcomes, type Rule, type RuleRecord, type RuleSubject} from '#core/rules'
+import {type Outcome, type Rule, type RuleRecord, type RuleSubject, ruleOutcomes} from '#core/rules'
 import type {Day} from '#thai'
 import {listRulesOfSubject} from './catalogue.ts'
-import {type CheckState, acquireCheckLock} from './check.store.ts'
-import {evaluateRecords, type EvaluationRules} from './judging.ts'
+import {acquireCheckLock, type CheckState} from './check.store.ts'
+import {type EvaluationRules, evaluateRecords} from './evaluate-records.ts'
 import type {RecordRange} from './result.store.ts'
 import type {EvaluatedResult} from './result.ts'
 
@@ -97,13 +97,16 @@ export async function checkAllRecords(
   let after = resumeAfter
   while (!isCheckAborted(check)) {
     const from: string | null = after
-    const {through}: {through: string | null} = await runCheckStep(isolateSecretCounts(check, ruleSubject), async (tx) => {
-      const records = await loadFactsForCheck(check, tx, ruleSubject, {after: from, limit})
-      const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
-      const found = await evaluateAndYield(check, ruleSubject, rules, records)
-      const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {after: from, through}), found)
-      return {through, changed, records: records.length, judged: records.length * rules.length}
-    })
+    const {through}: {through: string | null} = await runCheckStep(
+      isolateSecretCounts(check, ruleSubject),
+      async (tx) => {
+        const records = await loadFactsForCheck(check, tx, ruleSubject, {after: from, limit})
+        const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
+        const found = await evaluateAndYield(check, ruleSubject, rules, records)
+        const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {after: from, through}), found)
+        return {through, changed, records: records.length, judged: records.length * rules.length}
+      },
+    )
     if (through === null) return
     after = through
   }
@@ -182,7 +185,10 @@ export async function advanceCheckProgress({done, before, options}: CheckContext
 /** A summary of results: how many have each outcome, for how many records. */
 export type ResultTotals = {outcomes: {outcome: Outcome; missed: number | null; count: number}[]; subjects: number}
 
-export function buildCheckReport({asOf, on, done}: CheckContext, {outcomes: counted, subjects}: ResultTotals): CheckReport {
+export function buildCheckReport(
+  {asOf, on, done}: CheckContext,
+  {outcomes: counted, subjects}: ResultTotals,
+): CheckReport {
   const counts = Object.fromEntries(ruleOutcomes.map((outcome) => [outcome, 0])) as Record<Outcome, number>
   for (const {outcome, count} of counted) counts[outcome] += count
   const missed = counted.find((each) => each.missed)?.count ?? 0

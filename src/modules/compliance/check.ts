@@ -5,19 +5,26 @@ import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {currentRuleCatalogue, ruleCatalogueOnDate} from './catalogue.ts'
 import {refreshOfficeLaw} from './change/office-law.ts'
-import {loadCheckState, listCheckCursors, ensureCheckStateRow, acquireCheckLock} from './check.store.ts'
+import {acquireCheckLock, ensureCheckStateRow, listCheckCursors, loadCheckState} from './check.store.ts'
 import {
+  buildCheckReport,
   type CheckContext,
   type CheckOptions,
   type CheckReport,
+  checkAllRecords,
+  isCheckAborted,
   recordCheckRun,
-  buildCheckReport,
   requestedRules,
   type SaveResults,
-  isCheckAborted,
-  checkAllRecords,
 } from './check-steps.ts'
-import {countDayResults, deleteObsoleteDayResults, saveCheckedDay, listStoredDayResults, writeDayResults} from './day-result.store.ts'
+import {checkRuleSubject, updateCurrentResults} from './current-check.ts'
+import {
+  countDayResults,
+  deleteObsoleteDayResults,
+  listStoredDayResults,
+  saveCheckedDay,
+  writeDayResults,
+} from './day-result.store.ts'
 import {fingerprintRules, periodsByRule} from './law.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
 import {loadRecordsBeginDates} from './records-begin.ts'
@@ -25,7 +32,6 @@ import {alertRemovedBreaches} from './removal/removal.actions.ts'
 import {listRemovalsAwaitingAlert} from './removal/removal.store.ts'
 import {diffResults} from './result.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
-import {updateCurrentResults, checkRuleSubject} from './standing-check.ts'
 
 /**
  * Checks all records as of one date, using what is recorded now, and stores the results separately. The current
@@ -38,7 +44,10 @@ async function checkAsOfDate(check: CheckContext, day: Day): Promise<CheckReport
     if (rules.length > 0) await checkAllRecords(check, ruleSubject, rules, saveResultsOfDay(day))
   }
   if (!isCheckAborted(check)) await finishAsOfCheck(check, day)
-  return buildCheckReport(check, await countDayResults(deps.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules)))
+  return buildCheckReport(
+    check,
+    await countDayResults(deps.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules)),
+  )
 }
 
 const saveResultsOfDay =

@@ -1,9 +1,9 @@
 import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import type {ResultTotals, ResultScope} from './check-steps.ts'
+import type {ResultScope, ResultTotals} from './check-steps.ts'
 import {recordRangeConditions} from './result.store.ts'
-import type {ResultDifference, EvaluatedResult} from './result.ts'
+import type {EvaluatedResult, ResultDifference} from './result.ts'
 import type {RuleResultOfDayTable} from './tables.ts'
 
 /** The results of these records and rules from an earlier check of that day. */
@@ -18,7 +18,11 @@ export const listStoredDayResults = (db: Reader, day: Day, {subject, rules, stre
     .execute()
 
 /** Replaces the earlier results of a day and returns how many changed. */
-export async function writeDayResults(db: Writer, day: Day, {added, differing, gone}: ResultDifference): Promise<number> {
+export async function writeDayResults(
+  db: Writer,
+  day: Day,
+  {added, differing, gone}: ResultDifference,
+): Promise<number> {
   const replaced = [...differing.keys(), ...gone]
   await inBatches(replaced, (ids) => db.deleteFrom('ruleResultOfDay').where('id', 'in', ids).execute())
   const rows = [...added, ...differing.values()].map((found) => toDayResultRow(day, found))
@@ -28,7 +32,20 @@ export async function writeDayResults(db: Writer, day: Day, {added, differing, g
 
 const toDayResultRow = (
   day: Day,
-  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest, occurrence, late}: EvaluatedResult,
+  {
+    subject,
+    subjectId,
+    ruleId,
+    unitId,
+    label,
+    outcome,
+    missed,
+    countsOn,
+    urgency,
+    digest,
+    occurrence,
+    late,
+  }: EvaluatedResult,
 ): RuleResultOfDayTable => ({
   id: newId(),
   day,
@@ -51,7 +68,12 @@ export const deleteObsoleteDayResults = (db: Writer, day: Day, rules: readonly s
   db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
 
 /** How many results of a day have each outcome, for one rule or for all, and for how many records. */
-export async function countDayResults(db: Reader, day: Day, rule: string | null, without: string[]): Promise<ResultTotals> {
+export async function countDayResults(
+  db: Reader,
+  day: Day,
+  rule: string | null,
+  without: string[],
+): Promise<ResultTotals> {
   const outcomes = await db
     .selectFrom('ruleResultOfDay')
     .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])

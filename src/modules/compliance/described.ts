@@ -2,16 +2,16 @@
 import {z} from 'zod'
 import {ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {
-  arrangementQuery,
   type ApiListDescription,
+  arrangementQuery,
   day,
   href,
   id,
   linkTo,
   maybeText,
   opaqueObjects,
-  text,
   pickListFields,
+  text,
 } from '#services/api'
 import {compliancePaths} from './addresses.ts'
 import {missedFilterValues, progressFilterValues} from './result-list.ts'
@@ -33,7 +33,9 @@ export const lists: Record<string, ApiListDescription> = {
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(ruleAuthorities), unit: id},
       missed: z.enum(missedFilterValues).describe('Only, or none of, the results that are `missed`.'),
-      progress: z.enum(progressFilterValues).describe('Only results that need action, or only duties that were done late.'),
+      progress: z
+        .enum(progressFilterValues)
+        .describe('Only results that need action, or only duties that were done late.'),
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),

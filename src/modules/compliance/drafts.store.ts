@@ -87,7 +87,8 @@ export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultT
   const {id, subject, dueOn, countsOn, grounds, asOf} = breach
   if (dueOn !== null || !draftableSubjects(deps).some(({ruleSubject}) => ruleSubject.subject.name === subject))
     return false
-  if (parseGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null)) return true
+  if (parseGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null))
+    return true
   // This uses `deps.db`, because a transaction would mistake the compilation of a raw condition for a write.
   const isWarning = draftWarningCondition(deps.db, deps, {includesDeleted: countsOn === null})
   return (await db.selectFrom('ruleResult').select('id').where('id', '=', id).where(isWarning).execute()).length > 0

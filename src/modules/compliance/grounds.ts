@@ -1,13 +1,13 @@
 import {
-  listVersionConditions,
   type Evaluation,
-  isReference,
-  type RecordedFactValue,
-  listRuleComparisons,
-  type MissingRuleData,
-  type RuleParameters,
   type EvaluationReason,
+  isReference,
+  listRuleComparisons,
+  listVersionConditions,
+  type MissingRuleData,
+  type RecordedFactValue,
   type Rule,
+  type RuleParameters,
 } from '#core/rules'
 import {nothingMissing} from '#core/rules/engine'
 import {readJson} from '#lib'
@@ -16,7 +16,13 @@ import type {Day} from '#thai'
 /** The reasons for a result: the numbers used, each comparison, and what was not recorded. */
 export type ResultGrounds = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
 
-type Comparison = [fact: string, operator: string, expected: RecordedFactValue, actual: RecordedFactValue, holds: boolean | null]
+type Comparison = [
+  fact: string,
+  operator: string,
+  expected: RecordedFactValue,
+  actual: RecordedFactValue,
+  holds: boolean | null,
+]
 type Stored = {reasons?: Comparison[]; parameters?: RuleParameters; missing?: MissingRuleData}
 
 /** The placeholder that is stored instead of the check date, so that a new day alone does not change a result. */

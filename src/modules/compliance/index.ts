@@ -11,58 +11,71 @@ import {compliancePaths} from './addresses.ts'
 import {listLegalDeadlineEntries} from './calendar.ts'
 import {calendarDutyTasks} from './calendar-duty/tasks.ts'
 import {complianceOverviewCards} from './cards.ts'
-import {ruleChangeMatter, impactJob} from './change/change.ts'
+import {impactJob, ruleChangeMatter} from './change/change.ts'
 import {officeLawStaleListener, refreshOfficeLawIfStale, watchOfficeLaw} from './change/office-law.ts'
+import {hasOfficeRole} from './compliance-roles.ts'
 import {exceptionMatter} from './follow-up/follow-up.ts'
 import {followUpMergeListener, followUpRecords} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
-import {runIncrementalCheckJob, runFullCheckJob, runPastDateCheckJob, runSecretCheckJob, runForecastJob, runImpactJob} from './jobs.ts'
+import {
+  runForecastJob,
+  runFullCheckJob,
+  runImpactJob,
+  runIncrementalCheckJob,
+  runPastDateCheckJob,
+  runSecretCheckJob,
+} from './jobs.ts'
 import {checkDayJob, checkJob, recheckListener, secretCheckJob} from './listener.ts'
 import {lawNumbers} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
 import {assignedResultTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
-import {listPermittedDuties, canSeeAnyResults} from './rule-subject.ts'
+import {canSeeAnyResults, listPermittedDuties} from './rule-subject.ts'
 import {statementMatter} from './statement/edition.ts'
 import {recordWarnings, visibleWarnings} from './warnings.ts'
-import {hasOfficeRole} from './works-here.ts'
 
 export {
-  singleActSubject,
   type DutyPeriodData,
   dutyPeriodId,
+  singleActSubject,
 } from './calendar-duty/calendar-duty.ts'
 export {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
-export {type YearlyDutyRef, oldestOverdueYear} from './calendar-duty/overdue-year.ts'
-export {loadRecordStartDates, dutyLeadDays} from './calendar-duty/periods.ts'
-export {type DutyRound, roundField, roundFormPath, roundWidget, suggestLinkedRound} from './calendar-duty/round-field.ts'
+export {oldestOverdueYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
+export {dutyLeadDays, loadRecordStartDates} from './calendar-duty/periods.ts'
+export {
+  type DutyRound,
+  roundField,
+  roundFormPath,
+  roundWidget,
+  suggestLinkedRound,
+} from './calendar-duty/round-field.ts'
 export {defineCalendarDuty} from './calendar-duty/rule-subject.ts'
 export {
   allocateActsToYears,
+  factsOncePerYear,
+  factsSincePreviousAct,
   findActForYear,
   fiscalYearsBetween,
   mayPredateRecords,
-  factsOncePerYear,
-  factsSincePreviousAct,
   type YearlyAct,
   yearlyDutyDates,
   yearOccurrence,
 } from './calendar-duty/yearly-acts.ts'
 export {shippedCatalogue as loadRules} from './catalogue.ts'
 export {refreshOfficeLaw} from './change/office-law.ts'
-export {runComplianceCheck, checkSecretRecords} from './check.ts'
+export {checkSecretRecords, runComplianceCheck} from './check.ts'
+export {deleteResultsOfRecords} from './delete-results.store.ts'
 export {
   breachesForFinding,
-  findingFromResultsPath,
   deleteResultFollowUps,
+  findingFromResultsPath,
   linkResultsToFinding,
   maxBreachesPerFinding,
 } from './follow-up/index.ts'
 export {forecastReport} from './forecast/make-forecast.ts'
-export {deleteResultsOfRecords} from './forget.store.ts'
 export type {Deadlines} from './number-in-force.ts'
-export {loadRuleDeadlines, lawNumbers, parameterSourceLookup} from './number-in-force.ts'
+export {lawNumbers, loadRuleDeadlines, parameterSourceLookup} from './number-in-force.ts'
 export {findRootUnitId} from './office-parameter.store.ts'
 export {loadRecordsBeginDates} from './records-begin.ts'
 

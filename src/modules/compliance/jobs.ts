@@ -2,7 +2,7 @@ import type {JobRun, JobRunner} from '#services/jobs'
 import {withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {calculateDraftImpact} from './change/impact.actions.ts'
-import {runComplianceCheck, checkSecretRecords} from './check.ts'
+import {checkSecretRecords, runComplianceCheck} from './check.ts'
 import type {CheckOptions} from './check-steps.ts'
 import {makeForecast} from './forecast/make-forecast.ts'
 

@@ -1,5 +1,5 @@
 import type {Rule} from '#core/rules'
-import {computeJsonFingerprint, type OfficeParameter, type RulePeriod, listRulePeriods} from '#core/rules/engine'
+import {computeJsonFingerprint, listRulePeriods, type OfficeParameter, type RulePeriod} from '#core/rules/engine'
 import {addDays, type Calendar, type Day} from '#thai'
 
 /** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */

@@ -41,7 +41,11 @@ export function recheckListener(modules: readonly Module[]): Listener {
   const subjects = listRuleSubjects(modules)
   const secret = secretRuleSubjectNames(modules)
   return {
-    hears: [...ruleChangingSubjects, 'Setting', ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
+    hears: [
+      ...ruleChangingSubjects,
+      'Setting',
+      ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])]),
+    ],
     async listen(tx, changes) {
       const marks = []
       for (const ruleSubject of subjects) marks.push(...(await buildRecheckMarks(tx, ruleSubject, changes)))
@@ -54,7 +58,11 @@ export function recheckListener(modules: readonly Module[]): Listener {
   }
 }
 
-async function buildRecheckMarks({db}: Tx, {subject: {name}, record, touchedBy}: RuleSubject, events: readonly RecordedEvent[]) {
+async function buildRecheckMarks(
+  {db}: Tx,
+  {subject: {name}, record, touchedBy}: RuleSubject,
+  events: readonly RecordedEvent[],
+) {
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
   const heard = touchedBy ? filterListenerEvents(touchedBy, events) : []

@@ -1,15 +1,15 @@
 import type {Deps, Reader} from '#core'
-import {type Facts, type LawNumbers, type Rule, formatResultSentence} from '#core/rules'
+import {type Facts, formatResultSentence, type LawNumbers, type Rule} from '#core/rules'
 import {
-  getCompiledConditions,
-  resolveStepDate,
   evaluateByClosures,
   findPeriodsInForce,
-  type OfficeParameter,
-  type RulePeriod,
+  getCompiledConditions,
   listRulePeriods,
+  type OfficeParameter,
   parseSubjectFacts,
+  type RulePeriod,
   requireCatalogueRule,
+  resolveStepDate,
   unconfirmedNumbers,
 } from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
@@ -17,14 +17,16 @@ import {addDays, buildHolidayCalendar, type Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue, type LawDeps} from './catalogue.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
-import {isSettingFixedOn, findRuleSetting} from './office-parameter.ts'
+import {findRuleSetting, isSettingFixedOn} from './office-parameter.ts'
 
 type ParameterRef = {rule: string; name: string}
 
 function createParameterLookup(deps: LawDeps, own: readonly OfficeParameter[]) {
   const known = new Map<string, RulePeriod[]>()
   return ({rule: id, name}: ParameterRef, day: Day): number => {
-    const periods = known.getOrInsertComputed(id, () => listRulePeriods(requireCatalogueRule(currentRuleCatalogue(deps), id), own))
+    const periods = known.getOrInsertComputed(id, () =>
+      listRulePeriods(requireCatalogueRule(currentRuleCatalogue(deps), id), own),
+    )
     const value = (periods.findLast(({from}) => from <= day) ?? periods[0])?.parameters[name]
     if (typeof value !== 'number') throw new Error(`the rule ${id} has no number ${name}`)
     return value
@@ -75,14 +77,21 @@ export async function loadRuleDeadlines<Deadline extends string, Name extends st
   numbers = {} as Record<Name, ParameterRef>,
 ): Promise<Deadlines<Deadline, Name>> {
   const rules = Object.values<string>(ids).map((id) => requireCatalogueRule(currentRuleCatalogue(deps), id))
-  const numbered = Object.values<ParameterRef>(numbers).flatMap(({rule}) => currentRuleCatalogue(deps).rules.get(rule) ?? [])
+  const numbered = Object.values<ParameterRef>(numbers).flatMap(
+    ({rule}) => currentRuleCatalogue(deps).rules.get(rule) ?? [],
+  )
   const own = [...rules, ...numbered].some(hasSettings) ? await loadOfficeParameters(db) : []
   const dueOn = await createDueDateCalculator(deps, db, rules, own)
   const numberOf = createParameterLookup(deps, own)
   return {dueOn: (name, facts) => dueOn(ids[name], facts), number: (name, day) => numberOf(numbers[name], day)}
 }
 
-async function createDueDateCalculator({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], own: readonly OfficeParameter[]) {
+async function createDueDateCalculator(
+  {clock}: Pick<Deps, 'clock'>,
+  db: Reader,
+  rules: Rule[],
+  own: readonly OfficeParameter[],
+) {
   const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : buildHolidayCalendar([], [])
   const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(listRulePeriods(rule, own))]))
   const asOf = clock.today()

@@ -4,8 +4,8 @@ import {conflict, invalidField, newId} from '#lib'
 import {validateSettingPeriod} from '#services/settings'
 import {field, type Input} from '#web'
 import {optionalWholeNumber, wholeNumber} from '#web/fields'
-import {insertOfficeParameter, listParameterHistory, findRootUnitId} from './office-parameter.store.ts'
-import {isSettingFixedOn, settingValueOn, resolveParameterPeriods, type RuleSetting} from './office-parameter.ts'
+import {findRootUnitId, insertOfficeParameter, listParameterHistory} from './office-parameter.store.ts'
+import {isSettingFixedOn, type RuleSetting, resolveParameterPeriods, settingValueOn} from './office-parameter.ts'
 
 const maxParameterValue = 100_000
 const texts = (name: string) => ({
@@ -18,7 +18,10 @@ const texts = (name: string) => ({
  * latest row that the user saw.
  */
 export const parameterFields = {
-  value: field.custom({kind: 'number', help: 'compliance.parameterPage.valueHelp'}, optionalWholeNumber(1, maxParameterValue)),
+  value: field.custom(
+    {kind: 'number', help: 'compliance.parameterPage.valueHelp'},
+    optionalWholeNumber(1, maxParameterValue),
+  ),
   shipped: field.checkbox({label: 'compliance.parameterPage.useShipped', optional: true}),
   from: field.date({...texts('from'), optional: true}),
   to: field.date({...texts('to'), optional: true}),
@@ -47,7 +50,12 @@ export function unusualValueQuestions(name: string, value: number, shipped: numb
  * earlier value.
  * @throws Refusal forbidden; invalid; conflict when the value was changed meanwhile
  */
-export async function setOfficeParameter(tx: Tx, ruleSubject: RuleSubject, setting: RuleSetting, change: ParameterChange) {
+export async function setOfficeParameter(
+  tx: Tx,
+  ruleSubject: RuleSubject,
+  setting: RuleSetting,
+  change: ParameterChange,
+) {
   const {rule, name} = setting
   tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId: await findRootUnitId(tx.db)})
   const own = change.shipped ? null : change.value

@@ -7,11 +7,24 @@ import {type Day, formatDay} from '#thai'
 import {type Ctx, formGroup, pageHead, type Routes, type ShownForm, translatorFor} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
-import {unusualValueQuestions, isSwitchParameter, parameterFields, setOfficeParameter, switchValueField} from './office-parameter.actions.ts'
-import {listParameterHistory, findRootUnitId} from './office-parameter.store.ts'
-import {isSettingFixedOn, settingValueOn, resolveParameterPeriods, findOfficeValueOn, type RuleSetting, findRuleSetting} from './office-parameter.ts'
-import {type ResultViewContext, buildResultViewContext} from './reading.ts'
+import {
+  isSwitchParameter,
+  parameterFields,
+  setOfficeParameter,
+  switchValueField,
+  unusualValueQuestions,
+} from './office-parameter.actions.ts'
+import {findRootUnitId, listParameterHistory} from './office-parameter.store.ts'
+import {
+  findOfficeValueOn,
+  findRuleSetting,
+  isSettingFixedOn,
+  type RuleSetting,
+  resolveParameterPeriods,
+  settingValueOn,
+} from './office-parameter.ts'
 import {buildCitationView} from './result.page.ts'
+import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import type {OfficeParameterTable} from './tables.ts'
 import {parameterLabel} from './text.ts'

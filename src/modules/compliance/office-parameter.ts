@@ -45,7 +45,11 @@ function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeParamete
 }
 
 /** Returns the office-defined value that applies on a date, if there is one. */
-export const findOfficeValueOn = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): OfficeParameter | undefined =>
+export const findOfficeValueOn = (
+  numbers: readonly OfficeParameter[],
+  setting: RuleSetting,
+  day: Day,
+): OfficeParameter | undefined =>
   isSettingFixedOn(setting, day)
     ? undefined
     : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))

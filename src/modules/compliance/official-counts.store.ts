@@ -1,6 +1,6 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
-import {type Ability, splitRulesIntoBranches, cached, buildFieldPermissionCheck, type Reader} from '#core'
+import {type Ability, buildFieldPermissionCheck, cached, type Reader, splitRulesIntoBranches} from '#core'
 import {currentRuleCatalogue, type LawDeps, shippedCatalogue} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'

@@ -2,11 +2,11 @@ import {type Outcome, type Rule, ruleSeverities} from '#core/rules'
 import {callout, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
-import {groupBreachesByRecord, certaintyCaveat, type ResultViewContext, buildResultItem} from './reading.ts'
-import {outcomesByUrgency, actionableOutcomes, type ResultCount} from './result.ts'
+import {actionableOutcomes, outcomesByUrgency, type ResultCount} from './result.ts'
 import type {OpenCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {ruleAuthority, outcomeFilterParams} from './result-list.ts'
+import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
+import {buildResultItem, certaintyCaveat, groupBreachesByRecord, type ResultViewContext} from './result-view.ts'
 import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
 
 /** How far ahead the page looks. */
@@ -36,7 +36,10 @@ const tones: Record<Outcome | 'missed', string> = {
 }
 
 /** Builds the compliance overview page from the results that the user may see. */
-export function overviewPage(reading: ResultViewContext, {state, counts, open, units, breaches, coming, year}: OverviewPageData) {
+export function overviewPage(
+  reading: ResultViewContext,
+  {state, counts, open, units, breaches, coming, year}: OverviewPageData,
+) {
   const {t} = reading
   const totals = outcomeCounts(counts, reading, [])
   const rules = buildRuleRows(reading, counts)
@@ -125,7 +128,11 @@ const buildAuthorityRows = (reading: ResultViewContext, counts: readonly ResultC
   )
 
 /** Counts grouped by a property of their rules, in the order of the catalogue. */
-function groupCountsByRuleProperty<Key>({catalogue}: ResultViewContext, counts: readonly ResultCount[], keyOf: (rule: Rule) => Key) {
+function groupCountsByRuleProperty<Key>(
+  {catalogue}: ResultViewContext,
+  counts: readonly ResultCount[],
+  keyOf: (rule: Rule) => Key,
+) {
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const groups = new Map<Key, ResultCount[]>()
   for (const rule of catalogue.rules.values()) {

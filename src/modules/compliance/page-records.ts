@@ -2,7 +2,7 @@ import type {Ability, Deps} from '#core'
 import {createObjectCache} from '#lib'
 import {listPagePeriodIds} from './calendar-duty/periods.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
-import type {VisibleSubjects, RecordSelection} from './result-list.store.ts'
+import type {RecordSelection, VisibleSubjects} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 

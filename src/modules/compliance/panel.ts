@@ -2,11 +2,11 @@ import type {PanelLoader} from '#web'
 import {hasPendingRecheck} from './check.store.ts'
 import {loadFollowUpMarks} from './follow-up/follow-up.store.ts'
 import {recordsOnPage} from './page-records.ts'
-import {type ResultViewContext, buildResultViewContext, buildResultItem} from './reading.ts'
 import {findResultRemedy} from './resolving-form.ts'
 import {buildCitationView} from './result.page.ts'
-import {resultNeedsAction, actionableOutcomes} from './result.ts'
+import {actionableOutcomes, resultNeedsAction} from './result.ts'
 import {maxResultsOnRecordPage, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {buildResultItem, buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 
 /**

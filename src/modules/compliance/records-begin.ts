@@ -1,8 +1,8 @@
 // Handles duties from before the office's records begin. An act missing from that period may have been done on paper,
 // so its result is undecided and not a breach.
 import type {Module, Reader} from '#core'
-import {listReferencedFacts, type EvaluationReason, type Rule, type RuleVersion} from '#core/rules'
-import {evaluateByClosures, type RulePeriod, type SubjectSituation, type SubjectEvaluation} from '#core/rules/engine'
+import {type EvaluationReason, listReferencedFacts, type Rule, type RuleVersion} from '#core/rules'
+import {evaluateByClosures, type RulePeriod, type SubjectEvaluation, type SubjectSituation} from '#core/rules/engine'
 import {readSettings, type SettingKey, settingKeys} from '#services/settings'
 import {addDays, type Day, isDay} from '#thai'
 import {checkDateComparisons} from './grounds.ts'
@@ -23,12 +23,18 @@ const startDateSettings: Record<string, SettingKey & `records.${string}`> = {
 }
 
 /** The day on which the records of each subject begin, where the office has named one. */
-export async function loadRecordsBeginDates(db: Reader, modules: readonly Module[], today: Day): Promise<Map<string, Day>> {
+export async function loadRecordsBeginDates(
+  db: Reader,
+  modules: readonly Module[],
+  today: Day,
+): Promise<Map<string, Day>> {
   const setting = await readSettings(db, settingKeys, today)
   const days = new Map<string, Day>()
   for (const {name, ruleSubjects = []} of modules)
     for (const {subject} of ruleSubjects) {
-      const day = setting(startDateSettings[subject.name] ?? startDateSettings[name] ?? 'records.office') || setting('records.office')
+      const day =
+        setting(startDateSettings[subject.name] ?? startDateSettings[name] ?? 'records.office') ||
+        setting('records.office')
       if (day) days.set(subject.name, day)
     }
   return days
@@ -65,7 +71,11 @@ export function downgradeBreachBeforeRecords(
  * Returns the facts as if a recurring duty was last done on the day before the records begin, so that it is breached
  * only one period later.
  */
-function assumeDoneBeforeRecords({nextOn, terms}: RuleVersion, standing: SubjectSituation, beginsOn: Day): SubjectSituation {
+function assumeDoneBeforeRecords(
+  {nextOn, terms}: RuleVersion,
+  standing: SubjectSituation,
+  beginsOn: Day,
+): SubjectSituation {
   const dayBeforeRecords = [addDays(beginsOn, -1), standing.asOf].sort()[0]
   const facts = {...standing.facts}
   for (const name of nextOn.flatMap(({day}) => listReferencedFacts(day, terms))) {

@@ -4,10 +4,10 @@ import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
 import {buddhistOffset} from '#thai'
 import {shippedCatalogue} from './catalogue.ts'
-import {restoreEvaluation, type ResultViewContext, resultRecordHref, canSeeRuleValues} from './reading.ts'
 import {rulePartOfReason} from './result.page.ts'
-import {isPastBreach, resultNeedsAction, actionableOutcomes, resultRecordUnitId} from './result.ts'
+import {actionableOutcomes, isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
+import {canSeeRuleValues, type ResultViewContext, restoreEvaluation, resultRecordHref} from './result-view.ts'
 
 /**
  * How a result can be resolved. `mend` is the link to the form, for a user who may submit it. Otherwise `ask` says who
@@ -70,7 +70,9 @@ const holidayRemedy = ({ability, t}: ResultViewContext, year: number) =>
  */
 function firstFailingFact(rule: Rule, evaluation: Evaluation): string | null {
   const {reasons, missing} = evaluation
-  const demanded = reasons.filter(({fact}, place) => fact !== 'asOf' && rulePartOfReason(rule, evaluation, place) === 'requires')
+  const demanded = reasons.filter(
+    ({fact}, place) => fact !== 'asOf' && rulePartOfReason(rule, evaluation, place) === 'requires',
+  )
   const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
   return missing.facts[0] ?? against?.fact ?? null
 }

@@ -7,7 +7,7 @@ import {reassignResult} from './follow-up/follow-up.actions.ts'
 import {listAssignedFollowUps, selectFollowUpResults, withFollowUpProgress} from './follow-up/follow-up.store.ts'
 import {canManageFollowUp} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
-import {resultHeading} from './reading.ts'
+import {resultHeading} from './result-view.ts'
 
 /**
  * The compliance results assigned to a person, for a handover. Only a query can tell who may see a result, so each row
@@ -20,14 +20,22 @@ const assignedResult: ResponsibilityKind = {
   mayLapse: true,
   async of(db, {accountId}, _, t, deps) {
     const {modules} = deps
-    const open = (await withFollowUpProgress(db, await listAssignedFollowUps(db, accountId ?? ''))).filter(({settledOn}) => !settledOn)
+    const open = (await withFollowUpProgress(db, await listAssignedFollowUps(db, accountId ?? ''))).filter(
+      ({settledOn}) => !settledOn,
+    )
     const rows: Responsibility[] = []
     for (const result of open.length > 0 ? await selectFollowUpResults(db, pluckIds(open)).execute() : []) {
       const rule = currentRuleCatalogue(deps).rules.get(result.ruleId)
       const label = rule && resultHeading(rule, result.outcome, {t, lang: t === translator('th') ? 'th' : 'en'})
       if (!label || (await isSecretResult({db, modules}, result))) continue
       const directs = (ability: Ability) => canManageFollowUp(modules, ability, result)
-      rows.push({id: result.followUpId, label, href: compliancePaths.result(result.id), mayRead: directs, mayPass: directs})
+      rows.push({
+        id: result.followUpId,
+        label,
+        href: compliancePaths.result(result.id),
+        mayRead: directs,
+        mayPass: directs,
+      })
     }
     return rows
   },

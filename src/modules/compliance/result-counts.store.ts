@@ -1,8 +1,8 @@
-import {type Ability, forceIndexHint, cached, type Reader, rawQuery, SqlCondition} from '#core'
+import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {LawDeps} from './catalogue.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
-import {outcomesByUrgency, finishedBreachSql, type ResultCount, urgenciesOfOutcome} from './result.ts'
+import {finishedBreachSql, outcomesByUrgency, type ResultCount, urgenciesOfOutcome} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {ResultIdsCondition, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
@@ -30,7 +30,11 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
   const few = urgencies ? null : await visibleCurrentResults(db, deps, ability)
   if (few instanceof ResultIdsCondition) return resultCounts(db, few)
   const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
-  const byRule = await countsByRule(db, urgencies ?? outcomesByUrgency.flatMap(urgenciesOfOutcome), ofOfficials ? officialRuleSubjectName : '')
+  const byRule = await countsByRule(
+    db,
+    urgencies ?? outcomesByUrgency.flatMap(urgenciesOfOutcome),
+    ofOfficials ? officialRuleSubjectName : '',
+  )
   const counts = await resultCounts(db, visibleResults(db, deps, ability, undefined, byRule), urgencies)
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }

@@ -1,23 +1,23 @@
 import {ruleOutcomes, ruleSeverities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
-import {type FormModel, formModel, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, type FormModel, formModel, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {canListExceptions} from './follow-up/exception-list.ts'
 import {findingFromResultsHref} from './follow-up/finding.store.ts'
 import type {FollowUpMarks} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
-import {groupBreachesByRecord, type ResultViewContext, buildResultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
-  ruleAuthority,
   encodeResultCursor,
-  type ResultFilter,
-  toFilterParams,
-  missedFilterValues,
   maxCountedResults,
-  resultsPageSize,
+  missedFilterValues,
   progressFilterValues,
+  type ResultFilter,
+  resultsPageSize,
+  ruleAuthority,
+  toFilterParams,
 } from './result-list.ts'
+import {buildResultItem, groupBreachesByRecord, type ResultViewContext} from './result-view.ts'
 
 type ResultListPageData = {
   /** The page's rows, plus one extra row if there is a next page. */
@@ -30,13 +30,19 @@ type ResultListPageData = {
   unitName: string | null
 }
 
-export function resultsPage(reading: ResultViewContext, {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData) {
+export function resultsPage(
+  reading: ResultViewContext,
+  {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData,
+) {
   const {t} = reading
   const shown = rows.slice(0, resultsPageSize)
   const items = shown.map((row) => ({...buildResultItem(reading, row), ...marks(row)}))
   const last = shown.at(-1)
   const fields = toFilterParams(filter)
-  const next = rows.length > resultsPageSize && last ? withQuery(compliancePaths.results, [...fields, ['after', encodeResultCursor(last)]]) : null
+  const next =
+    rows.length > resultsPageSize && last
+      ? withQuery(compliancePaths.results, [...fields, ['after', encodeResultCursor(last)]])
+      : null
   const total = (filter.text || filter.excepted || filter.progress) && counted > maxCountedResults ? null : counted
   return {
     ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
@@ -54,7 +60,9 @@ export function resultsPage(reading: ResultViewContext, {rows, marks, filter, co
     items,
     records: groupBreachesByRecord(items),
     exceptions: canListExceptions(reading.ability) ? exceptionsPath : null,
-    makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingFromResultsHref(reading.ability, fields) : null,
+    makeFinding: shown.some(({outcome}) => outcome === 'breached')
+      ? findingFromResultsHref(reading.ability, fields)
+      : null,
     next,
     total,
     pager: buildPager(onFirst ? null : withQuery(compliancePaths.results, fields), next),
@@ -72,7 +80,12 @@ function outcomeText({outcome, missed}: ResultFilter, t: ResultViewContext['t'])
   return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
 }
 
-function buildSummary({catalogue, lang, t}: ResultViewContext, filter: ResultFilter, total: number | null, unitName: string | null) {
+function buildSummary(
+  {catalogue, lang, t}: ResultViewContext,
+  filter: ResultFilter,
+  total: number | null,
+  unitName: string | null,
+) {
   const what = filter.excepted
     ? t('resultFollowUp.excepted')
     : (outcomeText(filter, t) ?? t('compliance.result.list.every'))

@@ -2,8 +2,8 @@
 import type {Reader} from '#core'
 import {findStatedDeadline, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
-import {restoreEvaluation, toOutcomeView, type ResultViewContext, canSeeRuleValues} from './reading.ts'
 import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
+import {canSeeRuleValues, type ResultViewContext, restoreEvaluation, toOutcomeView} from './result-view.ts'
 
 const outcomeNames: readonly string[] = [...ruleOutcomes, 'missed']
 

@@ -1,20 +1,20 @@
 import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
-  forceIndexHint,
   cached,
   cachedQuery,
   cachedRows,
-  type Database,
   columnMatchesSearch,
-  sqlFalse,
+  type Database,
+  forceIndexHint,
   type Reader,
   type SqlCondition,
+  sqlFalse,
   withoutIndex,
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {finishedBreachSql, actionableOutcomes, urgenciesOfOutcome} from './result.ts'
+import {actionableOutcomes, finishedBreachSql, urgenciesOfOutcome} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
 
@@ -147,7 +147,12 @@ const amongRules = (rules: readonly string[]) =>
   rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
 
 /** Counts the matching results, and stops counting at `maxCount`. */
-export async function countResults(db: Reader, visible: Expression<SqlBool>, filter: ResultListQuery, maxCount: number) {
+export async function countResults(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  filter: ResultListQuery,
+  maxCount: number,
+) {
   const query = sql<{count: number | string}>`select count(*) as count
     from (select 1 from rule_result${sql.raw(forceIndexHint(db, 'rule_result_counted'))}
       where ${sql.join([...buildFilterConditions(filter, 'outcome'), visible], sql` and `)} limit ${sql.lit(maxCount)}) as found`
@@ -198,7 +203,8 @@ const listSelectionResults = (db: Reader, {known, ids}: RecordSelection): Promis
 /** Results of these records, the most urgent first; for a single record, all of them. */
 export async function resultsOfRecords(db: Reader, records: readonly RecordSelection[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
-  for (const some of records) if (some.known.visible.text !== sqlFalse.text) found.push(...(await listSelectionResults(db, some)))
+  for (const some of records)
+    if (some.known.visible.text !== sqlFalse.text) found.push(...(await listSelectionResults(db, some)))
   return found.sort((one, other) => one.urgency - other.urgency).slice(0, maxResultsOnRecordPage)
 }
 

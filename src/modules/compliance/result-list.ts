@@ -1,4 +1,4 @@
-import {ruleAuthorities, type Outcome, ruleOutcomes, type Rule, type Severity, ruleSeverities} from '#core/rules'
+import {type Outcome, type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities, type Severity} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {idPattern, pluckIds} from '#lib'
 import type {ResultCursor, ResultListQuery} from './result-list.store.ts'
@@ -54,7 +54,10 @@ export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: C
 export const ruleAuthority = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
 
 /** Turns the filter into a query: authority and severity are known from the catalogue, not from the rows. */
-export function toResultListQuery({rule, authority, severity, ...params}: ResultFilter, {rules}: Catalogue): ResultListQuery {
+export function toResultListQuery(
+  {rule, authority, severity, ...params}: ResultFilter,
+  {rules}: Catalogue,
+): ResultListQuery {
   if (rule === undefined && authority === undefined && severity === undefined) return params
   const among = [...rules.values()]
     .filter(({id}) => rule === undefined || id === rule)

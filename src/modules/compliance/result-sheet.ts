@@ -1,13 +1,13 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, splitRowsIntoBatches, type SheetLoader} from '#services/lists'
+import {arrangeSheet, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {exceptedBreachCondition, type FollowUpMarks, loadFollowUpMarks} from './follow-up/follow-up.store.ts'
-import {type ResultViewContext, buildResultViewContext, buildResultItem} from './reading.ts'
 import {resultsSource} from './result-list.source.ts'
 import {countResults, listResults, type ResultCursor, type ResultRow} from './result-list.store.ts'
-import {toFilterParams, parseResultFilter, toResultListQuery} from './result-list.ts'
+import {parseResultFilter, toFilterParams, toResultListQuery} from './result-list.ts'
+import {buildResultItem, buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn', 'since', 'doubt'] as const
@@ -37,7 +37,11 @@ async function* readBatches(fetch: (from: ResultCursor | null, limit: number) =>
   }
 }
 
-function buildRowCells(reading: ResultViewContext, row: ResultRow, {assignee, exceptedUntil}: ReturnType<FollowUpMarks>): WrittenCell[] {
+function buildRowCells(
+  reading: ResultViewContext,
+  row: ResultRow,
+  {assignee, exceptedUntil}: ReturnType<FollowUpMarks>,
+): WrittenCell[] {
   const {t} = reading
   const item = buildResultItem(reading, row)
   return [

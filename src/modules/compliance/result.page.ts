@@ -1,25 +1,36 @@
 import {
   type Evaluation,
+  type EvaluationReason,
   type Fact,
   findFactDeclaration,
   formatFactValue,
   isUnconfirmedCertainty,
   listRuleComparisons,
-  type EvaluationReason,
   type Rule,
   type RuleVersion,
 } from '#core/rules'
 import type {Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
-import {ruleCitationOnDate, type LawDeps} from './catalogue.ts'
-import {restoreEvaluation, toOutcomeView, type ResultViewContext, buildResultItem, canSeeRuleValues} from './reading.ts'
+import {type LawDeps, ruleCitationOnDate} from './catalogue.ts'
 import {resultNeedsAction} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
+import {
+  buildResultItem,
+  canSeeRuleValues,
+  type ResultViewContext,
+  restoreEvaluation,
+  toOutcomeView,
+} from './result-view.ts'
 import type {RuleResultPastTable} from './tables.ts'
-import {describeReference, parameterLabel, describeExpectedValue} from './text.ts'
+import {describeExpectedValue, describeReference, parameterLabel} from './text.ts'
 
 /** One result with everything that led to it, as far as this reader may see the values. */
-export function resultPage(deps: LawDeps, reading: ResultViewContext, row: ResultRow, past: readonly RuleResultPastTable[]) {
+export function resultPage(
+  deps: LawDeps,
+  reading: ResultViewContext,
+  row: ResultRow,
+  past: readonly RuleResultPastTable[],
+) {
   const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = buildResultItem(reading, row)
@@ -113,7 +124,11 @@ function buildReasonRow(rule: Rule, reason: EvaluationReason, part: RulePart, {l
   }
 }
 
-const formatActualValue = ({actual, holds}: EvaluationReason, fact: Fact | undefined, {lang, t}: Pick<ResultViewContext, 'lang' | 't'>): string =>
+const formatActualValue = (
+  {actual, holds}: EvaluationReason,
+  fact: Fact | undefined,
+  {lang, t}: Pick<ResultViewContext, 'lang' | 't'>,
+): string =>
   actual === null && holds === null ? t('compliance.result.notRecorded') : formatFactValue(actual, lang, fact)
 
 export const buildCitationView = ({citation}: Rule, {t}: Pick<ResultViewContext, 't'>) => ({
@@ -128,13 +143,19 @@ export const buildCitationView = ({citation}: Rule, {t}: Pick<ResultViewContext,
 /**
  * Describes the rule version that was applied, with its parameter values at the time. Office-defined values are marked.
  */
-function describeAppliedVersion(rule: Rule, {version: from, parameters}: Pick<Evaluation, 'version' | 'parameters'>, reading: ResultViewContext) {
+function describeAppliedVersion(
+  rule: Rule,
+  {version: from, parameters}: Pick<Evaluation, 'version' | 'parameters'>,
+  reading: ResultViewContext,
+) {
   const version = rule.versions.find((each) => each.from === from)
   if (!version) return null
   return {
     from: version.from,
     to: version.to,
-    parameters: Object.entries(parameters).map(([name, value]) => buildParameterView(rule, version, name, value, reading)),
+    parameters: Object.entries(parameters).map(([name, value]) =>
+      buildParameterView(rule, version, name, value, reading),
+    ),
   }
 }
 

@@ -3,7 +3,7 @@ import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {arrangeList, listRoutes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf} from '#thai'
-import {type Ctx, idParam, type Routes, getPageReader, show} from '#web'
+import {type Ctx, getPageReader, idParam, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
 import {outcomesCard, resultCards} from './cards.ts'
@@ -12,23 +12,29 @@ import {loadCheckState} from './check.store.ts'
 import {followUpModel} from './follow-up/follow-up.page.ts'
 import {exceptedBreachCondition, loadFollowUpMarks, resolveResultId} from './follow-up/follow-up.store.ts'
 import {overviewDaysAhead, overviewPage, shortListLength} from './overview.page.ts'
-import {groupBreachesByRecord, buildResultViewContext} from './reading.ts'
 import {findResultRemedy} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
-import {sumResultCounts, countVisibleResults, countResultsNeedingAction} from './result-counts.store.ts'
+import {countResultsNeedingAction, countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {resultsSource} from './result-list.source.ts'
 import {
-  listUpcomingResults,
   countResults,
   listResults,
+  listUpcomingResults,
   pastResults,
   resultById,
   subjectOfResult,
   unitNames,
 } from './result-list.store.ts'
-import {maxCountedResults, resultsPageSize, parseResultFilter, parseResultCursor, toResultListQuery} from './result-list.ts'
+import {
+  maxCountedResults,
+  parseResultCursor,
+  parseResultFilter,
+  resultsPageSize,
+  toResultListQuery,
+} from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
+import {buildResultViewContext, groupBreachesByRecord} from './result-view.ts'
 import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {

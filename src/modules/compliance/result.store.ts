@@ -1,8 +1,8 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
-  forceIndexHint,
   cached,
+  forceIndexHint,
   inBatches,
   insertMany,
   overwriteMany,
@@ -12,9 +12,9 @@ import {
   type Writer,
 } from '#core'
 import type {Outcome} from '#core/rules'
-import {pluckIds, newId} from '#lib'
+import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {type ResultDifference, type EvaluatedResult, isSameResult} from './result.ts'
+import {type EvaluatedResult, isSameResult, type ResultDifference} from './result.ts'
 import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
 
 /**
@@ -48,7 +48,11 @@ export function recordRangeConditions(stretch: RecordRange): Expression<SqlBool>
  * Writes the results of a check and keeps an earlier result that was different. Returns how many results were added,
  * removed or altered.
  */
-export async function writeResultDifference(db: Writer, {added, differing, gone}: ResultDifference, at: CheckTime): Promise<number> {
+export async function writeResultDifference(
+  db: Writer,
+  {added, differing, gone}: ResultDifference,
+  at: CheckTime,
+): Promise<number> {
   const before = await resultsById(db, [...differing.keys(), ...gone])
   const past: RuleResultPastTable[] = []
   const replaced: RuleResultTable[] = []
@@ -142,7 +146,11 @@ export const listSubjectRulePairs = cached((db) =>
  * Lists up to `limit` result IDs of one subject and rule, in order to remove them after the rule stopped applying to
  * that subject.
  */
-export async function listObsoleteResultIds(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
+export async function listObsoleteResultIds(
+  db: Reader,
+  {subject, ruleId}: {subject: string; ruleId: string},
+  limit: number,
+) {
   const rows = await db
     .selectFrom('ruleResult')
     .select('id')

@@ -1,19 +1,36 @@
 import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {accountById} from '#services/accounts'
-import {type AccountCaller, maxTaskItems, type ReadTasks, loadTaskItems, type Task, type TaskItem} from '#services/tasks'
+import {
+  type AccountCaller,
+  loadTaskItems,
+  maxTaskItems,
+  type ReadTasks,
+  type Task,
+  type TaskItem,
+} from '#services/tasks'
 import {withQuery} from '#web'
+import {hasOfficeRole, isComplianceObserver} from './compliance-roles.ts'
 import {exceptionTasks} from './follow-up/exception-list.ts'
-import {listAssignedFollowUps, listOrphanedAssignments, selectFollowUpResults, withFollowUpProgress} from './follow-up/follow-up.store.ts'
-import {isExceptionInForce, canManageFollowUp} from './follow-up/follow-up.ts'
+import {
+  listAssignedFollowUps,
+  listOrphanedAssignments,
+  selectFollowUpResults,
+  withFollowUpProgress,
+} from './follow-up/follow-up.store.ts'
+import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
-import {buildResultViewContext, buildResultItem} from './reading.ts'
-import {sumResultCounts, countVisibleResults, countResultsNeedingAction, visibleBreachCondition} from './result-counts.store.ts'
+import {
+  countResultsNeedingAction,
+  countVisibleResults,
+  sumResultCounts,
+  visibleBreachCondition,
+} from './result-counts.store.ts'
 import {listResults} from './result-list.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
+import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
-import {isComplianceObserver, hasOfficeRole} from './works-here.ts'
 
 const outcomes = ['breached', 'undecided'] as const
 
@@ -38,7 +55,12 @@ async function breachItems(deps: Deps, caller: AccountCaller, missed: 'yes' | 'n
 export const resultTasks: ReadTasks = async (deps, caller) => {
   const {actor, ability} = caller
   if (!hasOfficeRole(actor) || !canSeeAnyResults(deps.modules, ability)) return []
-  const {counts, filter} = await countResultsNeedingAction(deps.db, deps, ability, await countVisibleResults(deps.db, deps, ability, outcomes))
+  const {counts, filter} = await countResultsNeedingAction(
+    deps.db,
+    deps,
+    ability,
+    await countVisibleResults(deps.db, deps, ability, outcomes),
+  )
   const shown = [
     ['breached', sumResultCounts(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', sumResultCounts(counts, {missed: 'yes'}), 'due'],
@@ -47,11 +69,16 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
   const counted = shown.map(async ([name, count, tone]): Promise<Task[]> => {
     // A count of zero is shown for breaches, but not for missed or undecided results.
     if (name !== 'breached' && count === 0) return []
-    const href = withQuery('/compliance/results', [...outcomeFilterParams(name), ...(name === 'undecided' ? [] : filter)])
+    const href = withQuery('/compliance/results', [
+      ...outcomeFilterParams(name),
+      ...(name === 'undecided' ? [] : filter),
+    ])
     const task = {label: {key: `compliance.tile.${name}`}, count, href, tone}
     if (name === 'undecided') return [task]
     if (count > 0 && !isComplianceObserver(actor))
-      return [{...task, ...(await loadTaskItems(count, () => breachItems(deps, caller, name === 'missed' ? 'yes' : 'no')))}]
+      return [
+        {...task, ...(await loadTaskItems(count, () => breachItems(deps, caller, name === 'missed' ? 'yes' : 'no')))},
+      ]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
   return [...(await Promise.all(counted)).flat(), ...(await exceptionTasks(deps, ability))]
@@ -67,25 +94,32 @@ export const assignedResultTasks: ReadTasks = async (deps, caller) => {
   const today = deps.clock.today()
   const others = isComplianceObserver(actor) ? [] : await listOrphanedAssignments(db, {today})
   const toReassign = others.filter((followUp) => canManageFollowUp(deps.modules, ability, followUp))
-  const assigned = await withFollowUpProgress(db, [...(await listAssignedFollowUps(db, actor.accountId)), ...toReassign])
-  const open = assigned.filter(({settledOn, exceptions}) => !settledOn && !exceptions.some((it) => isExceptionInForce(it, today)))
+  const assigned = await withFollowUpProgress(db, [
+    ...(await listAssignedFollowUps(db, actor.accountId)),
+    ...toReassign,
+  ])
+  const open = assigned.filter(
+    ({settledOn, exceptions}) => !settledOn && !exceptions.some((it) => isExceptionInForce(it, today)),
+  )
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
   const visible = visibleResults(db, deps, ability, subjects)
   const reading = await loadViewContext(deps, caller)
-  const found = (await selectFollowUpResults(db, pluckIds(open)).where(visible).execute()).map(async (row): Promise<Task> => {
-    const followUp = open.find(({id}) => id === row.followUpId)
-    const {href, heading, dueOn, nextOn} = buildResultItem(reading, {...row, unitName: null})
-    const own = row.outcome === 'breached' ? 'mend' : 'prevent'
-    return {
-      label: {key: `resultFollowUp.task.${followUp?.assigneeId === actor.accountId ? own : 'reassign'}`},
-      about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}},
-      href,
-      dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),
-      cameOn: followUp?.assignedOn ?? today,
-      notice: 'asked',
-      secret: await isSecretResult(deps, row),
-    }
-  })
+  const found = (await selectFollowUpResults(db, pluckIds(open)).where(visible).execute()).map(
+    async (row): Promise<Task> => {
+      const followUp = open.find(({id}) => id === row.followUpId)
+      const {href, heading, dueOn, nextOn} = buildResultItem(reading, {...row, unitName: null})
+      const own = row.outcome === 'breached' ? 'mend' : 'prevent'
+      return {
+        label: {key: `resultFollowUp.task.${followUp?.assigneeId === actor.accountId ? own : 'reassign'}`},
+        about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}},
+        href,
+        dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),
+        cameOn: followUp?.assignedOn ?? today,
+        notice: 'asked',
+        secret: await isSecretResult(deps, row),
+      }
+    },
+  )
   return Promise.all(found)
 }

@@ -1,12 +1,11 @@
 import {hash} from 'node:crypto'
 import {breachState, type Evaluation, type Facts, type Outcome, type Rule} from '#core/rules'
-import {nothingMissing, outcomeName, type SubjectSituation, type SubjectEvaluation} from '#core/rules/engine'
+import {nothingMissing, outcomeName, type SubjectEvaluation, type SubjectSituation} from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
 import {serializeGrounds} from './grounds.ts'
-import {type RecordToEvaluate, maxLabelLength, occurrenceKey} from './occurrences.ts'
+import {maxLabelLength, occurrenceKey, type RecordToEvaluate} from './occurrences.ts'
 import {requiredRuleFacts} from './rule-facts.ts'
 import type {RuleResultTable} from './tables.ts'
-
 
 const daysAmong = (values: unknown[]) =>
   values.filter((value): value is Day => typeof value === 'string' && isDay(value))
@@ -136,7 +135,11 @@ const digestOf = ({
 /**
  * Returns an undecided evaluation under every rule for a record with invalid facts, and lists those facts as missing.
  */
-export const undecidedEvaluations = (id: string, rules: readonly Rule[], facts: readonly string[]): SubjectEvaluation[] =>
+export const undecidedEvaluations = (
+  id: string,
+  rules: readonly Rule[],
+  facts: readonly string[],
+): SubjectEvaluation[] =>
   rules.map((rule) => ({
     id,
     rule: rule.id,

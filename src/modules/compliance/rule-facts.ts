@@ -1,11 +1,11 @@
 import {
-  type RuleCondition,
-  listVersionConditions,
+  type FactReference,
   listReferencedFacts,
   listRuleComparisons,
-  type FactReference,
-  type Rule,
+  listVersionConditions,
   listVersionDateSteps,
+  type Rule,
+  type RuleCondition,
   type RuleVersion,
 } from '#core/rules'
 
@@ -43,6 +43,7 @@ function ruleFactsOf(rule: Rule): RuleFacts {
 const factsIn = (conditions: readonly RuleCondition[], version: RuleVersion): string[] =>
   conditions.flatMap(listRuleComparisons).flatMap((leaf) => withoutCheckDate(listReferencedFacts(leaf, version.terms)))
 
-const referencedFacts = (day: FactReference, version: RuleVersion): string[] => withoutCheckDate(listReferencedFacts(day, version.terms))
+const referencedFacts = (day: FactReference, version: RuleVersion): string[] =>
+  withoutCheckDate(listReferencedFacts(day, version.terms))
 
 const withoutCheckDate = (names: string[]): string[] => names.filter((name) => name !== 'asOf')

@@ -1,25 +1,33 @@
-import {type Facts, type Outcome, ruleOutcomes, type Rule, type RuleCase, type RuleDateStep, type RuleVersion} from '#core/rules'
 import {
-  type RuleCasesResult,
+  type Facts,
+  type Outcome,
+  type Rule,
+  type RuleCase,
+  type RuleDateStep,
+  type RuleVersion,
+  ruleOutcomes,
+} from '#core/rules'
+import {
   evaluateByClosures,
   isPracticeDeparture,
+  listRulePeriods,
   type OfficeParameter,
   outcomeName,
-  listRulePeriods,
+  type RuleCasesResult,
   unconfirmedNumbers,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
 import {pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
-import {snapshotFacts} from './again-on.ts'
 import {describeLegalFacts} from './legal-source/legal-source.page.ts'
-import {certaintyCaveat, type ResultViewContext} from './reading.ts'
+import {snapshotFacts} from './recheck-date.ts'
 import {buildCitationView, buildParameterView} from './result.page.ts'
 import type {ResultCount} from './result.ts'
 import {outcomesByUrgency} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
-import {ruleAuthority, outcomeFilterParams} from './result-list.ts'
-import {formatRuleCaseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
+import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
+import {certaintyCaveat, type ResultViewContext} from './result-view.ts'
+import {describeCondition, describeReference, formatRuleCaseFacts, ruleSentence} from './text.ts'
 
 /**
  * Sums result counts by outcome, each with a link to the filtered list. `fields` holds further query parameters, or
@@ -156,7 +164,13 @@ const formatActualResult = (actual: string | null, {t}: ResultViewContext): stri
   return outcome ? t(`outcome.${outcome}`) : (actual ?? t('compliance.rule.couldNotRun'))
 }
 
-function buildVersionView(rule: Rule, version: RuleVersion, numbers: readonly OfficeParameter[], today: Day, reading: ResultViewContext) {
+function buildVersionView(
+  rule: Rule,
+  version: RuleVersion,
+  numbers: readonly OfficeParameter[],
+  today: Day,
+  reading: ResultViewContext,
+) {
   const {lang, t} = reading
   const periods = listRulePeriods(rule, numbers).filter((period) => period.version === version)
   const parameters = (periods.findLast(({from}) => from <= today) ?? periods[0])?.parameters ?? version.parameters

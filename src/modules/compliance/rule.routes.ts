@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {runRuleCases} from '#core/rules/engine'
 import {orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, getPageReader, show} from '#web'
+import {type Ctx, getPageReader, type Routes, show} from '#web'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {buildLibraryReviewSection, buildRuleChangesSection} from './change/review.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
-import {buildResultViewContext} from './reading.ts'
 import {countVisibleResults} from './result-counts.store.ts'
+import {buildResultViewContext} from './result-view.ts'
 import {rulePage, rulesPage} from './rule.page.ts'
 
 /** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
@@ -23,7 +23,10 @@ export function ruleRoutes(router: Routes, deps: Deps): void {
 async function loadRules(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const counts = await countVisibleResults(deps.db, deps, ability)
-  return {...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), counts), ...buildLibraryReviewSection(deps, getPageReader(ctx, deps))}
+  return {
+    ...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), counts),
+    ...buildLibraryReviewSection(deps, getPageReader(ctx, deps)),
+  }
 }
 
 async function showRule(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,21 +1,21 @@
 import {type Translate, translator} from '#core'
 import {
-  type TermArgument,
-  type RuleCondition,
+  type EvaluationReason,
   type Fact,
+  type FactReference,
   findFactDeclaration,
-  sentencePlaceholderPattern,
   formatFactValue,
   isParameter,
   isReference,
-  type RecordedFactValue,
   type Operand,
-  type RuleParameters,
-  type EvaluationReason,
-  type FactReference,
+  type RecordedFactValue,
   type Rule,
   type RuleCase,
+  type RuleCondition,
+  type RuleParameters,
   type RuleVersion,
+  sentencePlaceholderPattern,
+  type TermArgument,
 } from '#core/rules'
 import type {Lang} from '#thai'
 
@@ -57,12 +57,16 @@ export const describeRuleVersion = ({applies, requires}: RuleVersion, wording: R
 
 /** Returns the rule's summary with the parameter values filled in, or a generated description if it has no summary. */
 export const ruleSentence = (version: RuleVersion, wording: RuleTextContext): string =>
-  wording.rule.summary?.[wording.lang].replace(sentencePlaceholderPattern, (_, name) => describeParameter(name, wording)) ??
-  describeRuleVersion(version, wording)
+  wording.rule.summary?.[wording.lang].replace(sentencePlaceholderPattern, (_, name) =>
+    describeParameter(name, wording),
+  ) ?? describeRuleVersion(version, wording)
 
 /** Describes what a comparison required of a fact: its operator and expected value. */
-export const describeExpectedValue = ({operator, expected}: EvaluationReason, fact: Fact | undefined, lang: Lang): string =>
-  describeDemand(operator, formatFactValue(expected, lang, fact), expected, translator(lang))
+export const describeExpectedValue = (
+  {operator, expected}: EvaluationReason,
+  fact: Fact | undefined,
+  lang: Lang,
+): string => describeDemand(operator, formatFactValue(expected, lang, fact), expected, translator(lang))
 
 /** The operators whose label needs no value after it when the expected value is true. */
 const unaryOperators = new Set(['known', 'validNationalId'])
@@ -76,7 +80,9 @@ function describeDemand(operator: string, expected: string, value: Operand | Rec
 
 function describeOperand(operand: Operand, wording: RuleTextContext, fact: Fact | undefined): string {
   if (isReference(operand)) return describeReference(operand, wording)
-  return isParameter(operand) ? describeParameter(operand.parameter, wording) : formatFactValue(operand, wording.lang, fact)
+  return isParameter(operand)
+    ? describeParameter(operand.parameter, wording)
+    : formatFactValue(operand, wording.lang, fact)
 }
 
 /** The name of a fact, or for a computed value what it is computed from. */
@@ -89,7 +95,10 @@ export function describeReference({fact, params}: FactReference, wording: RuleTe
   const textOf = (name: string) => describeArgument(params?.[name] ?? '', wording)
   const number = (name: string) => describeParameter(String(params?.[name]), wording)
   const own = wording.rule.versions[0]?.terms[fact]?.words?.[wording.lang]
-  if (own) return own.replace(sentencePlaceholderPattern, (_, name) => (String(params?.[name]) in wording.parameters ? number : textOf)(name))
+  if (own)
+    return own.replace(sentencePlaceholderPattern, (_, name) =>
+      (String(params?.[name]) in wording.parameters ? number : textOf)(name),
+    )
   if (fact === 'asked') return parameterLabel(String(params?.number), t)
   if (fact === 'countOf') return t('compliance.term.countOf', {of: textOf('of')})
   if (fact === 'shareOf')
@@ -120,7 +129,8 @@ function describeArgument(argument: TermArgument, wording: RuleTextContext): str
   return describeReference({fact: argument}, wording)
 }
 
-const describeParameter = (name: string, {parameters, lang}: RuleTextContext): string => formatFactValue(parameters[name] ?? null, lang)
+const describeParameter = (name: string, {parameters, lang}: RuleTextContext): string =>
+  formatFactValue(parameters[name] ?? null, lang)
 
 /** Returns the translated label of a rule parameter. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)
@@ -129,6 +139,8 @@ export const formatRuleCaseFacts = ({subject}: Rule, {facts}: RuleCase, lang: La
   Object.entries(facts)
     .flatMap(([name, value]) => {
       const fact = findFactDeclaration(subject, name)
-      return fact && !fact.confidential ? `${fact.label[lang]}: ${formatFactValue(value as RecordedFactValue, lang, fact)}` : []
+      return fact && !fact.confidential
+        ? `${fact.label[lang]}: ${formatFactValue(value as RecordedFactValue, lang, fact)}`
+        : []
     })
     .join(' · ')

@@ -2,15 +2,15 @@ import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
   type Ability,
-  listPermissionBranches,
   cached,
   compileSqlCondition,
-  subqueryHasId,
+  listPermissionBranches,
   type Reader,
   type RecordKind,
   rawQuery,
   recordKinds,
   SqlCondition,
+  subqueryHasId,
 } from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
@@ -32,7 +32,8 @@ const maxListedUnits = 20
  * each result's official.
  */
 const readsManyOfficials = (ability: Ability, field: string): boolean =>
-  listPermissionBranches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ?? false
+  listPermissionBranches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ??
+  false
 
 /**
  * Builds the SQL condition for the `rule_result` rows that the user may see. The user must be able to read the record
@@ -48,7 +49,9 @@ export function visibleResults(
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): SqlCondition {
-  const parts = among ? buildVisibilityParts(db, deps, ability, among, counts) : cachedVisibilityParts(db, deps, ability, counts)
+  const parts = among
+    ? buildVisibilityParts(db, deps, ability, among, counts)
+    : cachedVisibilityParts(db, deps, ability, counts)
   return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
 }
 
@@ -76,7 +79,10 @@ const findFewResultIds = cached(async (db, parts: SqlCondition[]) => {
   const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
   const rows = await rawQuery<{id: string}>(db, `${selects.join(' union all ')} limit ${maxIds + 1}`, valuesOf(parts))
   if (rows.length > maxIds) return null
-  return new ResultIdsCondition(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', pluckIds(rows).sort())
+  return new ResultIdsCondition(
+    rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0',
+    pluckIds(rows).sort(),
+  )
 })
 
 const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))

@@ -5,15 +5,15 @@ import {formatDay} from '#thai'
 import {hasPendingRecheck} from './check.store.ts'
 import {loadCheckContext} from './check.ts'
 import {type CheckContext, loadFactsForCheck, requestedRules} from './check-steps.ts'
+import {evaluateRecords} from './evaluate-records.ts'
 import {loadFollowUpMarks} from './follow-up/follow-up.store.ts'
-import {evaluateRecords} from './judging.ts'
 import {recordsOnPage} from './page-records.ts'
 import {buildResultPanelItem} from './panel.ts'
-import {restoreEvaluation, buildResultViewContext, canSeeRuleValues} from './reading.ts'
 import {type EvaluatedResult, resultRecordUnitId} from './result.ts'
 import {maxResultsOnRecordPage, type RecordSelection, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {buildResultViewContext, canSeeRuleValues, restoreEvaluation} from './result-view.ts'
 import {visibleResults} from './visible-results.store.ts'
-import {resolveRecordIds, filterVisibleResults} from './warnings.store.ts'
+import {filterVisibleResults, resolveRecordIds} from './warnings.store.ts'
 
 const isWarning = ({outcome}: EvaluatedResult): boolean => outcome === 'breached' || outcome === 'undecided'
 
@@ -45,7 +45,8 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
       `${t(`outcome.${outcomeName}`)}: ${[of, title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
     const {subject, subjectId, ruleId} = row
     const definition = reading.catalogue.rules.get(ruleId)
-    const explanation = isUnfiltered && definition ? formatResultSentence(definition, restoreEvaluation(row), lang) : sentence
+    const explanation =
+      isUnfiltered && definition ? formatResultSentence(definition, restoreEvaluation(row), lang) : sentence
     // The sentence about missing facts begins with the outcome, which the warning has stated already.
     const repeated = `${t(`outcome.${outcomeName}`)} `
     return {
@@ -54,7 +55,9 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
       isSecret: reading.judged.get(row.subject)?.secret === true,
     }
   })
-  return rows.length < maxResultsOnRecordPage ? warnings : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
+  return rows.length < maxResultsOnRecordPage
+    ? warnings
+    : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
 }
 
 export const visibleWarnings: NonNullable<Module['visibleWarnings']> = async (deps, ability, stored) => {

@@ -6,11 +6,11 @@ import {pageHead} from '#web'
 import {buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
 import {buildOutcomeTiles} from './overview.page.ts'
-import {formatBreachTitle, certaintyCaveat, type ResultViewContext} from './reading.ts'
 import {outcomesByUrgency} from './result.ts'
+import {certaintyCaveat, formatBreachTitle, type ResultViewContext} from './result-view.ts'
 import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
 import type {YearCount, YearRow} from './year.store.ts'
-import {findAdjacentYears, type ResultHistoryCoverage, type ComplianceYear, listYearsWithResults} from './year.ts'
+import {type ComplianceYear, findAdjacentYears, listYearsWithResults, type ResultHistoryCoverage} from './year.ts'
 
 type Changes = {counts: readonly YearCount[]; rows: readonly YearRow[]}
 
@@ -30,7 +30,12 @@ type BreachSpan = {asOf: Day; endedOn: Day | null; count: number | string}
 export const maxYearListRows = 10
 
 /** Builds the compliance page of a fiscal year, from the results that the user may see. */
-export function yearPage(reading: ResultViewContext, of: ComplianceYear, reach: ResultHistoryCoverage, {counts, breaches, begun, mended, spans}: ComplianceYearData) {
+export function yearPage(
+  reading: ResultViewContext,
+  of: ComplianceYear,
+  reach: ResultHistoryCoverage,
+  {counts, breaches, begun, mended, spans}: ComplianceYearData,
+) {
   const {t} = reading
   const {year, asOf, source} = of
   const from = fiscalYearStart(year)
@@ -73,7 +78,9 @@ export function yearPage(reading: ResultViewContext, of: ComplianceYear, reach: 
       current: each === year,
     })),
     previous:
-      previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: compliancePaths.year(previous)},
+      previous === null
+        ? null
+        : {label: t('compliance.year.one', {year: previous}), href: compliancePaths.year(previous)},
     next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: compliancePaths.year(next)},
     empty:
       rules.length > 0 || !hasResults
@@ -88,7 +95,12 @@ const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count
  * Builds the chart of weekly breach counts. It starts at the first check, because the counts of earlier weeks are
  * unknown.
  */
-function trendOf({t, lang}: ResultViewContext, {year, asOf}: ComplianceYear, {firstOn}: ResultHistoryCoverage, spans: readonly BreachSpan[]) {
+function trendOf(
+  {t, lang}: ResultViewContext,
+  {year, asOf}: ComplianceYear,
+  {firstOn}: ResultHistoryCoverage,
+  spans: readonly BreachSpan[],
+) {
   if (firstOn === null) return null
   const start = fiscalYearStart(year)
   const days: Day[] = []
@@ -105,7 +117,11 @@ function trendOf({t, lang}: ResultViewContext, {year, asOf}: ComplianceYear, {fi
 }
 
 /** A note about where the page's figures come from; null when none is needed. */
-function buildSourceNotice({t}: ResultViewContext, {year, source, checkedAt}: ComplianceYear, {firstOn}: ResultHistoryCoverage) {
+function buildSourceNotice(
+  {t}: ResultViewContext,
+  {year, source, checkedAt}: ComplianceYear,
+  {firstOn}: ResultHistoryCoverage,
+) {
   const values = {year, firstOn: firstOn ?? '', checkedAt: checkedAt ?? ''}
   const callout = (key: string) => ({
     tone: 'info',
@@ -163,7 +179,12 @@ function buildChangeLists(reading: ResultViewContext, begun: Changes, mended: Ch
 }
 
 /** Builds the list of the breaches on a past date, which the main result list cannot show. */
-function buildPastBreachList(reading: ResultViewContext, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
+function buildPastBreachList(
+  reading: ResultViewContext,
+  day: Day,
+  counts: readonly YearCount[],
+  rows: readonly YearRow[],
+) {
   const {t} = reading
   const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
   return changeList(reading, 'breaches', of, {

@@ -1,20 +1,20 @@
 import {cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
 import {type Day, fiscalYearStart} from '#thai'
-import {type Ctx, type Routes, getPageReader, show} from '#web'
+import {type Ctx, getPageReader, type Routes, show} from '#web'
 import {countBreachSpans} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
-import {type ResultViewContext, buildResultViewContext} from './reading.ts'
 import {resultCounts} from './result-counts.store.ts'
-import {ruleTables, loadYearStatementSummary} from './statement/edition.page.ts'
+import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
+import {loadYearStatementSummary, ruleTables} from './statement/edition.page.ts'
 import {readVisibleFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
-import {statementColumns, type StatementFigures, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
+import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
 import {visibleResults} from './visible-results.store.ts'
-import {maxYearListRows, type ComplianceYearData, yearPage} from './year.page.ts'
-import {loadNewBreaches, listBreachesOnDate, countResultsOnDate, loadResolvedBreaches} from './year.store.ts'
-import {parseStartedFiscalYear, type ComplianceYear, resolveComplianceYear} from './year.ts'
+import {type ComplianceYearData, maxYearListRows, yearPage} from './year.page.ts'
+import {countResultsOnDate, listBreachesOnDate, loadNewBreaches, loadResolvedBreaches} from './year.store.ts'
+import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from './year.ts'
 
 /**
  * Registers the compliance page of a fiscal year. Every signed-in user may open it, and sees only their visible
@@ -71,7 +71,13 @@ const emptyYearData: ComplianceYearData = {
 }
 
 const loadYearData = cached(
-  async (db, visible: SqlCondition, year: number, asOf: Day, source: ComplianceYear['source']): Promise<ComplianceYearData> => {
+  async (
+    db,
+    visible: SqlCondition,
+    year: number,
+    asOf: Day,
+    source: ComplianceYear['source'],
+  ): Promise<ComplianceYearData> => {
     if (source === 'none') return emptyYearData
     if (source === 'checked')
       return {

@@ -1,6 +1,6 @@
 import type {Expression, Kysely, RawBuilder, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {forceIndexHint, type Database, type Reader} from '#core'
+import {type Database, forceIndexHint, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
 import {lawCauses} from './removal/removal.ts'
@@ -120,7 +120,13 @@ async function countFromSources(db: Reader, visible: Expression<SqlBool>, source
  * Reads up to `limit` rows from each source, merges them by date (newest first if `latest`), and returns the first
  * `limit`.
  */
-async function listFromSources(db: Reader, visible: Expression<SqlBool>, sources: ResultSource[], {on, became, latest}: ListOptions, limit: number) {
+async function listFromSources(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  sources: ResultSource[],
+  {on, became, latest}: ListOptions,
+  limit: number,
+) {
   const found: YearRow[] = []
   for (const {from, where} of sources) {
     const order = latest ? sql`${on} desc, rule_result.id desc` : sql`${on}, rule_result.id`
@@ -165,12 +171,23 @@ export function listBreachesOnDate(
 export async function loadNewBreaches(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
   const sources = begunWithin(db, from, to)
   const shown = {on: sql`rule_result.since`, became: none, latest: true}
-  return {counts: await countFromSources(db, visible, sources), rows: await listFromSources(db, visible, sources, shown, limit)}
+  return {
+    counts: await countFromSources(db, visible, sources),
+    rows: await listFromSources(db, visible, sources, shown, limit),
+  }
 }
 
 /** Counts the breaches that were resolved within a period, and lists the latest ones. */
-export async function loadResolvedBreaches(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
+export async function loadResolvedBreaches(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  [from, to]: [Day, Day],
+  limit: number,
+) {
   const sources = resolvedWithin(db, from, to)
   const shown = {on: sql`rule_result.ended_on`, became: sql`rule_result.became`, latest: true}
-  return {counts: await countFromSources(db, visible, sources), rows: await listFromSources(db, visible, sources, shown, limit)}
+  return {
+    counts: await countFromSources(db, visible, sources),
+    rows: await listFromSources(db, visible, sources, shown, limit),
+  }
 }

@@ -48,7 +48,10 @@ export function listYearsWithResults({firstOn, days, today}: ResultHistoryCovera
  * Returns the previous and next years for navigation. They range from one year before the first with results up to the
  * current year.
  */
-export function findAdjacentYears(year: number, reach: ResultHistoryCoverage): {previous: number | null; next: number | null} {
+export function findAdjacentYears(
+  year: number,
+  reach: ResultHistoryCoverage,
+): {previous: number | null; next: number | null} {
   const first = listYearsWithResults(reach).at(-1) ?? year
   return {
     previous: year >= first && year > firstYear ? year - 1 : null,

@@ -1,7 +1,7 @@
 // Shared code for recording a control report or a risk plan that the governor signed on paper.
 
 import {readSignatureLines} from '#services/documents'
-import type {ScannedPaper, PaperFacts} from '#services/from-paper'
+import type {PaperFacts, ScannedPaper} from '#services/from-paper'
 
 export type ControlPaperApproval = ScannedPaper & {signer: string; signerPost: string | null}
 

@@ -2,7 +2,7 @@
 // history beside them.
 
 import type {Deps, Translate} from '#core'
-import {decisionPath, listRecordDecisions, findLastSignerComment, decisionStateBadge} from '#services/approvals'
+import {decisionPath, decisionStateBadge, findLastSignerComment, listRecordDecisions} from '#services/approvals'
 import {historyModel, loadTimeline} from '#services/history'
 import {type Ctx, loadRecordPanels, show, translatorFor} from '#web'
 import {controlHomeCrumb} from './forms.ts'
@@ -14,7 +14,13 @@ type Fact = {label: string; value: string}
 type Maybe<T> = T | false | null | undefined
 
 /** One list item in a section of the page. `ways` holds its action links. */
-export type ControlPageEntry = {name: string; href?: string; badge?: Maybe<Badge>; facts?: Fact[]; ways?: Maybe<ControlPageLink>[]}
+export type ControlPageEntry = {
+  name: string
+  href?: string
+  badge?: Maybe<Badge>
+  facts?: Fact[]
+  ways?: Maybe<ControlPageLink>[]
+}
 export type ControlPageSection = {
   id: string
   title: string
@@ -48,7 +54,10 @@ const tones: Record<State, string> = {
   ...{submitted: 'good', signed: 'good', sent: 'good', approved: 'good'},
 }
 
-export const controlStateBadge = (state: State, t: Translate): Badge => ({tone: tones[state], label: t(`control.state.${state}`)})
+export const controlStateBadge = (state: State, t: Translate): Badge => ({
+  tone: tones[state],
+  label: t(`control.state.${state}`),
+})
 
 /** Converts field values to labelled facts, and omits empty values. */
 export const toLabelledFacts = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>

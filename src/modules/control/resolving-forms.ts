@@ -1,9 +1,9 @@
 // Finds the next form on the way to a sent report, an approved risk plan or a report on that plan.
 
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
-import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
 import {listPlannedRisks} from './plan/plan.store.ts'

@@ -13,7 +13,7 @@ import {
   reportPath,
   reportSubject,
 } from './control.ts'
-import {controlStateBadge, type ControlPageSection, sectionModel, stepLink} from './page.ts'
+import {type ControlPageSection, controlStateBadge, sectionModel, stepLink} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
 import {riskPlans} from './plan/plan.store.ts'
 import {reportRoutes} from './report/report.routes.ts'
@@ -23,7 +23,12 @@ import {controlReports} from './report/report.store.ts'
  * Builds the sections that list control reports, risk plans and the user's own assessments, for all years or for one
  * year.
  */
-async function buildOverviewSections({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<ControlPageSection[]> {
+async function buildOverviewSections(
+  {db}: Deps,
+  {ability}: Caller,
+  t: Translate,
+  year?: number,
+): Promise<ControlPageSection[]> {
   const [own, reported, planned] = await Promise.all([
     ownAssessments(db, ability),
     controlReports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),

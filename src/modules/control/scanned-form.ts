@@ -4,13 +4,13 @@ import type {Deps} from '#core'
 import {textBlock} from '#services/approvals'
 import {
   type DocumentTemplate,
-  loadDocumentEdition,
-  listDocumentEditions,
   linesOfBlock,
+  listDocumentEditions,
+  loadDocumentEdition,
   readArchivedModel,
   showDocument,
 } from '#services/documents'
-import {type PaperRecordTable, listPaperEntries, parseScanIds} from '#services/from-paper'
+import {listPaperEntries, type PaperRecordTable, parseScanIds} from '#services/from-paper'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import {assessmentSubject} from './control.ts'
 import {type ControlFormPage, longDay, seeScanText, sheetView} from './sheet.ts'

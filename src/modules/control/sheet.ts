@@ -2,7 +2,14 @@
 // Thai.
 
 import {type Reader, type Translate, translator} from '#core'
-import {documentCell, type DocumentBlock, headingBlock, linesToBlocks, formatSignerNameLine, toBlockViews} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  formatSignerNameLine,
+  headingBlock,
+  linesToBlocks,
+  toBlockViews,
+} from '#services/approvals'
 import {type BuiltDocument, type DocumentNote, readSignatureLines, signerNote} from '#services/documents'
 import {isSourceConfirmed} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
@@ -70,7 +77,10 @@ export function buildControlDocument(
 
 const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${formatFiscalYearEnd(fiscalYear)}`
 
-export const buildComponentsForm = (name: string, input: ControlComponents & {fiscalYear: number}): ControlFormPage => ({
+export const buildComponentsForm = (
+  name: string,
+  input: ControlComponents & {fiscalYear: number},
+): ControlFormPage => ({
   form: 'แบบ ปค.4',
   head: [name, 'รายงานการประเมินองค์ประกอบของการควบคุมภายใน', period(input.fiscalYear)],
   blocks: [
@@ -86,7 +96,11 @@ export const buildComponentsForm = (name: string, input: ControlComponents & {fi
 /** A row of the printed form ปค.5. `agency` is set in the province's merged form. */
 export type ControlFormRow = Omit<ControlRowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
 
-export function buildControlEvaluationForm(name: string, fiscalYear: number, rows: readonly ControlFormRow[]): ControlFormPage {
+export function buildControlEvaluationForm(
+  name: string,
+  fiscalYear: number,
+  rows: readonly ControlFormRow[],
+): ControlFormPage {
   const followed = rows.filter(({earlierImprovement}) => earlierImprovement !== null)
   const followUp = textTableBlock(
     ['ภารกิจ/ความเสี่ยง', 'การปรับปรุงที่กำหนดไว้ในปีก่อน', 'สถานะการดำเนินการ', 'ผลการติดตาม'],
@@ -105,7 +119,9 @@ export function buildControlEvaluationForm(name: string, fiscalYear: number, row
       textTableBlock(
         [
           'ภารกิจตามกฎหมายหรือแผน/วัตถุประสงค์',
-          ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) => thaiControlText(`field.${column}`)),
+          ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) =>
+            thaiControlText(`field.${column}`),
+          ),
           'หน่วยงานที่รับผิดชอบ/กำหนดเสร็จ',
         ],
         rows.map((row, at) => [

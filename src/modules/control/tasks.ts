@@ -13,7 +13,9 @@ import {firstSentOn} from './report/report.ts'
 
 /** Returns a function that gives the legal deadline for sending a fiscal year's control report. */
 export async function loadReportDeadlines(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
-  const {dueOn} = await loadRuleDeadlines(deps, deps.db, {report: 'comptroller-general/internal-control-report-in-90-days'})
+  const {dueOn} = await loadRuleDeadlines(deps, deps.db, {
+    report: 'comptroller-general/internal-control-report-in-90-days',
+  })
   return (year) => dueOn('report', {fiscalYearEndsOn: fiscalYearEnd(year), filedOn: null})
 }
 

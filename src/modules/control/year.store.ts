@@ -1,5 +1,5 @@
 // Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
-import {type RecordBatch, type Reader, readBatch} from '#core'
+import {type Reader, type RecordBatch, readBatch} from '#core'
 import {controlMatters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
@@ -7,7 +7,12 @@ type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
 
 const rowsIn = (db: Reader, table: keyof Yearly) => db.selectFrom(table as 'riskPlan').selectAll()
 
-export const findYearlyRecord = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string, fiscalYear: number) =>
+export const findYearlyRecord = async <T extends keyof Yearly>(
+  db: Reader,
+  table: T,
+  unitId: string,
+  fiscalYear: number,
+) =>
   (await rowsIn(db, table).where('unitId', '=', unitId).where('fiscalYear', '=', fiscalYear).executeTakeFirst()) as
     | Yearly[T]
     | undefined
@@ -15,7 +20,11 @@ export const findYearlyRecord = async <T extends keyof Yearly>(db: Reader, table
 export const listYearlyRecords = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string) =>
   (await rowsIn(db, table).where('unitId', '=', unitId).execute()) as Yearly[T][]
 
-export async function readYearlyRecordBatch<T extends keyof Yearly>(db: Reader, table: T, which: RecordBatch): Promise<Yearly[T][]> {
+export async function readYearlyRecordBatch<T extends keyof Yearly>(
+  db: Reader,
+  table: T,
+  which: RecordBatch,
+): Promise<Yearly[T][]> {
   if ('ids' in which && which.ids.length === 0) return []
   return (await readBatch(rowsIn(db, table), 'id', which)) as Yearly[T][]
 }

@@ -1,19 +1,19 @@
 // The API description of the list of matters.
 import {z} from 'zod'
 import {
+  type ApiListDescription,
   arrangementQuery,
   badge,
-  type ApiListDescription,
   day,
   href,
   id,
   maybeText,
   opaqueObject,
-  text,
   pickListFields,
+  text,
   year,
 } from '#services/api'
-import {matterStates, mattersPath, matterNatures} from './matter/matter.ts'
+import {matterNatures, matterStates, mattersPath} from './matter/matter.ts'
 
 export const lists: Record<string, ApiListDescription> = {
   [mattersPath]: {

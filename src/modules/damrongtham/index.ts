@@ -5,7 +5,7 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {withRecordCoverage} from '#services/live-pages'
 import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
 import {barAbilities, loadBarActorLinks} from './concern/abilities.ts'
-import {backfillMatterBars, propagateMatterBars} from './concern/follow.ts'
+import {backfillMatterBars, propagateMatterBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
 import {offeredDisputes} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
@@ -13,7 +13,12 @@ import {disputeRecords} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
 import {counterTasks} from './counter/tasks.ts'
 import {centreOverviewCards} from './desk/cards.ts'
-import {handedOverItemAbilities, loadHandedOverItemIds, matterOfferKind, handedOverAgendaListener} from './field/hard-case.ts'
+import {
+  handedOverAgendaListener,
+  handedOverItemAbilities,
+  loadHandedOverItemIds,
+  matterOfferKind,
+} from './field/committee-offer.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
@@ -21,6 +26,9 @@ import {linkCountTasks, linkTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
+import {outdatedResultListener} from './notification/listener.ts'
+import {mattersRuleSubject} from './notification/rule-subject.ts'
+import {centreMatterTasks} from './notification/tasks.ts'
 import {openMattersIntake} from './opening/opening.actions.ts'
 import {externalExportLayouts} from './outside/outside.store.ts'
 import {externalMattersIntake} from './outside/outside-import.actions.ts'
@@ -31,15 +39,12 @@ import {protectPetitioners} from './petitioner/protect.job.ts'
 import {centreRecordSource} from './records-begin.store.ts'
 import {matterRiskPanels} from './report/agencies.page.ts'
 import {complaintTimesPage} from './report/live.ts'
-import {scheduleMatterRecount, matterRecountJob, recountMatters} from './report/recount.job.ts'
+import {matterRecountJob, recountMatters, scheduleMatterRecount} from './report/recount.job.ts'
 import {centreReportingRecord, centreReportingSubject, sentReports} from './report/reporting.store.ts'
 import {centreReportingRuleSubject} from './report/rule-subject.ts'
-import {syncTimelinesWithEvents} from './report/standing.store.ts'
+import {syncTimelinesWithEvents} from './report/timeline.store.ts'
 import {petitionPortal} from './tell/tell.portal.ts'
 import {matterByReceipt} from './tell/tell.store.ts'
-import {outdatedResultListener} from './telling/listener.ts'
-import {mattersRuleSubject} from './telling/rule-subject.ts'
-import {centreMatterTasks} from './telling/tasks.ts'
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -110,7 +115,8 @@ export const damrongtham: Module = {
   livePages: {
     'complaint-times': withRecordCoverage(centreRecordSource, complaintTimesPage),
   },
-  ties: async (...whose) => Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarActorLinks(...whose)]))),
+  ties: async (...whose) =>
+    Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarActorLinks(...whose)]))),
   abilities(define) {
     handedOverItemAbilities(define)
     barAbilities(define)
@@ -160,6 +166,6 @@ export const damrongtham: Module = {
     await link.loadLinkLetterTemplate(),
     await link.loadLinkReminderTemplate(),
     ...Object.values((await import('./report/report.paper.ts')).centreReportTemplates),
-    (await import('./telling/letter.ts')).petitionerLetterTemplate,
+    (await import('./notification/letter.ts')).petitionerLetterTemplate,
   ],
 }

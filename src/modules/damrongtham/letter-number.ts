@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {type NumberedDocument, letterRegister, issueRegisterNumber} from '#services/registers'
+import {issueRegisterNumber, letterRegister, type NumberedDocument} from '#services/registers'
 import {letterPrefix} from '#services/settings'
 
 /**

@@ -4,13 +4,20 @@ import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withRecordCoverage} from '#services/live-pages'
 import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
-import {courses, courseParticipants} from './course/course.ts'
-import {decorationsNav, decorationProposals} from './decoration/decoration.ts'
+import {courseParticipants, courses} from './course/course.ts'
+import {decorationProposals, decorationsNav} from './decoration/decoration.ts'
 import {decorationsIntake} from './decoration/import.actions.ts'
-import {developmentDocumentSubject, developmentDocuments, decorationListType, developmentDocumentTypes, developmentPlanType, developmentApprovalActName} from './document/document.ts'
+import {
+  decorationListType,
+  developmentApprovalActName,
+  developmentDocumentSubject,
+  developmentDocuments,
+  developmentDocumentTypes,
+  developmentPlanType,
+} from './document/document.ts'
 import {developmentPanels} from './panels.ts'
 import {syncPlanSuperiors} from './plan/plan.actions.ts'
-import {syncSuperiorsJob, individualPlans} from './plan/plan.ts'
+import {individualPlans, syncSuperiorsJob} from './plan/plan.ts'
 import {developmentRecordSource} from './records-begin.store.ts'
 import {developmentTasks} from './tasks.ts'
 import {developmentPlanLivePage, developmentReportLivePage} from './year/year.live.ts'
@@ -40,17 +47,23 @@ export const development: Module = {
   ],
   paperActs: {
     'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'}),
-    [developmentApprovalActName]: async () => (await import('./document/document.actions.ts')).developmentApprovalPaperAct,
+    [developmentApprovalActName]: async () =>
+      (await import('./document/document.actions.ts')).developmentApprovalPaperAct,
   },
   approvalKinds: {
-    [developmentPlanType]: async () => (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanType],
-    [decorationListType]: async () => (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListType],
+    [developmentPlanType]: async () =>
+      (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanType],
+    [decorationListType]: async () =>
+      (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListType],
   },
-  issuedDocuments: async () => developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),
+  issuedDocuments: async () =>
+    developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),
   imports: {decorations: decorationsIntake},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: defaultDeadlineLabel},
-  tasks: [defineTaskSource(anyAudience(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks)],
+  tasks: [
+    defineTaskSource(anyAudience(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks),
+  ],
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],
   livePages: {

@@ -6,13 +6,16 @@ import {fiscalYearOf} from '#thai'
 import {confirmButton, type PanelLoader} from '#web'
 import {loadOfficialSummaries} from './names.store.ts'
 import {loadReportingLines} from './plan/plan.actions.ts'
-import {listPlanActivities, findAppraisalWithNeeds, findIndividualPlan} from './plan/plan.store.ts'
+import {findAppraisalWithNeeds, findIndividualPlan, listPlanActivities} from './plan/plan.store.ts'
 import {canListIndividualPlans, individualPlanPath, individualPlanSubject, individualPlansPath} from './plan/plan.ts'
 import {developmentYearPath} from './year/year.ts'
 
 const dutyPanel: PanelLoader = async ({db}, {ability}, {id}) => {
   const {kind, fiscalYear} = await dutyById(db, id)
-  const model = {year: developmentYearPath(fiscalYear), plans: canListIndividualPlans(ability) ? developmentYearPath(fiscalYear, '/plans') : null}
+  const model = {
+    year: developmentYearPath(fiscalYear),
+    plans: canListIndividualPlans(ability) ? developmentYearPath(fiscalYear, '/plans') : null,
+  }
   return kind === 'development' ? [{view: 'development/year/_panel', model}] : []
 }
 
@@ -45,4 +48,5 @@ const appraisalPanel: PanelLoader = async ({db, clock}, {ability}, {id}, lang) =
   return [{view: 'development/plan/_panel', model}]
 }
 
-export const developmentPanels: PanelLoader = (...args) => (args[2].subject === dutySubject ? dutyPanel : appraisalPanel)(...args)
+export const developmentPanels: PanelLoader = (...args) =>
+  (args[2].subject === dutySubject ? dutyPanel : appraisalPanel)(...args)

@@ -1,12 +1,12 @@
 import {
   type Ability,
+  buildNameLookup,
   cached,
   cachedQuery,
   cachedRows,
   can,
   canSome,
   entity,
-  buildNameLookup,
   type Reader,
   type RecordKind,
   type Role,
@@ -21,12 +21,12 @@ import {proposerActions} from '#services/approvals'
 import {
   type DutyKind,
   type DutyTable,
-  dutyKinds,
-  dutyPath,
-  dutySubject,
   dutyEvidenceSubject,
   dutyItemPath,
   dutyItemSubject,
+  dutyKinds,
+  dutyPath,
+  dutySubject,
   editorRolesByDutyKind,
 } from './duty.ts'
 
@@ -66,7 +66,10 @@ export const duties = entity('duty', {
       const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(editorRolesByDutyKind).flat())}}
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
       allow(['read', 'edit'], 'TableAnswer', tables)
-      allow(proposerActions, 'Decision', {matter: 'pmqa-assessment', unitId: {$in: provinces(...editorRolesByDutyKind.pmqa)}})
+      allow(proposerActions, 'Decision', {
+        matter: 'pmqa-assessment',
+        unitId: {$in: provinces(...editorRolesByDutyKind.pmqa)},
+      })
       for (const matter of ['ethics-plan', 'ethics-report'])
         allow(proposerActions, 'Decision', {matter, unitId: {$in: provinces(...editorRolesByDutyKind.ethics)}})
       if (actor.accountId) allow(['read', 'answer'], dutyItemSubject, {ownerId: actor.accountId})

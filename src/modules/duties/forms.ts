@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {type Crumb, type Ctx, field, formGroup, type Input, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {type DutyItemTable, dutyItemPath} from './duty.ts'
-import {type DutyItemContext, requireDutyItem} from './year/opened.ts'
+import {type DutyItemContext, requireDutyItem} from './year/load.ts'
 
 /**
  * Creates a form group for the forms of a duty year or a duty item.

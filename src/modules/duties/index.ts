@@ -8,21 +8,21 @@ import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
-import {ethicsAdviceTasks, conductBreachPanel} from './ethics/elsewhere.ts'
 import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
 import {conductBreachSubject, ethicsPath} from './ethics/ethics.ts'
-import {ethicsCodeLivePage, buildEthicsReport} from './ethics/report.ts'
+import {conductBreachPanel, ethicsAdviceTasks} from './ethics/panels-and-tasks.ts'
+import {buildEthicsReport, ethicsCodeLivePage} from './ethics/report.ts'
 import {listDutyCompletions} from './item/completion.ts'
-import {createCompletionListener, backfillDutyCompletions} from './item/item.actions.ts'
+import {backfillDutyCompletions, createCompletionListener} from './item/item.actions.ts'
 import {checklistIntake} from './list/list.actions.ts'
 import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
 import {pmqaDocumentType} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
-import {lateDutiesBriefing, dutyItemTasks, lateDutyItemTasks} from './tasks.ts'
+import {dutyItemTasks, lateDutiesBriefing, lateDutyItemTasks} from './tasks.ts'
 
-export {dutyById, findDutyYear, provinceStaffRoles, listDutyItems, findDutyProvinceId} from './duty.store.ts'
+export {dutyById, findDutyProvinceId, findDutyYear, listDutyItems, provinceStaffRoles} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
 export {openDuty} from './year/year.actions.ts'
@@ -69,7 +69,8 @@ export const duties: Module = {
   ],
   briefing: lateDutiesBriefing,
   firstPage: calendarPanel,
-  panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : []),
+  panels: async (deps, caller, of, lang) =>
+    of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : [],
   livePages: {
     ...openness.livePages,
     'ethics-code': Object.assign(ethicsCodeLivePage, {alsoCounts: ethicsRecordSource}),
@@ -79,7 +80,10 @@ export const duties: Module = {
   imports: {'duty-list': checklistIntake},
   completions: ethicsCompletions,
   listeners: (deps) => [
-    {hears: [dutySubject, ...listDutyCompletions(deps.modules).flatMap(([, {hears}]) => hears)], listen: createCompletionListener(deps)},
+    {
+      hears: [dutySubject, ...listDutyCompletions(deps.modules).flatMap(([, {hears}]) => hears)],
+      listen: createCompletionListener(deps),
+    },
   ],
   jobs: {'duties.follow-records': backfillDutyCompletions},
   ruleSubjects: [...yearlyDutyRuleSubjects, pmqaRuleSubject],
@@ -89,8 +93,10 @@ export const duties: Module = {
   },
   paperActs: {
     'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApprovalPaperAct,
-    'ethics-plan-approved': async () => (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('plan'),
-    'ethics-report-approved': async () => (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('report'),
+    'ethics-plan-approved': async () =>
+      (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('plan'),
+    'ethics-report-approved': async () =>
+      (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('report'),
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: conductBreachSubject}),
   },
   approvalKinds: {

@@ -5,10 +5,15 @@ import type {Reader} from '#core'
 import type {Subject} from '#core/rules'
 import {defineCalendarDuty} from '#modules/compliance'
 import {listDutyYears} from './duty.store.ts'
-import {type DutyKind, dutiesPath, dutyPath, dutySubject, dutyItemSubject} from './duty.ts'
+import {type DutyKind, dutiesPath, dutyItemSubject, dutyPath, dutySubject} from './duty.ts'
 import {disclosureFacts, ethicsFacts, pmqaSubmissionFacts} from './office-year.store.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
-import {disclosureResolvingForm, ethicsReportResolvingForm, giftPolicyResolvingForm, pmqaSubmissionResolvingForm} from './resolving-forms.ts'
+import {
+  disclosureResolvingForm,
+  ethicsReportResolvingForm,
+  giftPolicyResolvingForm,
+  pmqaSubmissionResolvingForm,
+} from './resolving-forms.ts'
 
 const subject: Subject = {
   name: 'office-year',

@@ -6,10 +6,15 @@ import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
 import {duties, dutyName, findDutyProvinceId} from './duty.store.ts'
-import {dutiesPath, dutyKinds, dutyPath, dutySubject, dutyItemPath} from './duty.ts'
-import {listDutyItemsDueBetween, listLateOrUnownedItems, type DutyItemSummary, listDutyItemSummaries} from './item/standing.store.ts'
-import {isDutyItemOverdue, buildDutyItemRows, countDutyItemsByStatus} from './item/standing.ts'
-import {dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam, adjacentYearLinks} from './tabs.ts'
+import {dutiesPath, dutyItemPath, dutyKinds, dutyPath, dutySubject} from './duty.ts'
+import {
+  type DutyItemSummary,
+  listDutyItemSummaries,
+  listDutyItemsDueBetween,
+  listLateOrUnownedItems,
+} from './item/summary.store.ts'
+import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemOverdue} from './item/summary.ts'
+import {adjacentYearLinks, dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam} from './tabs.ts'
 
 export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: dutiesPath, view: 'duties/index', page: (ctx) => loadOverview(ctx, deps)})
@@ -27,7 +32,8 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
   const all = await cachedRows(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
-    const counts = duty && !duty.destroyedOn ? countDutyItemsByStatus(await listDutyItemSummaries(db, duty.id), today) : null
+    const counts =
+      duty && !duty.destroyedOn ? countDutyItemsByStatus(await listDutyItemSummaries(db, duty.id), today) : null
     const opens = !duty && can(ability, 'edit', dutySubject, {unitId, kind})
     const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
     return {
@@ -59,7 +65,10 @@ async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
   const found = await listLateOrUnownedItems(deps.db, caller.ability, 'read', today)
-  const all = [...found.filter((item) => isDutyItemOverdue(item, today)), ...found.filter((item) => !isDutyItemOverdue(item, today))]
+  const all = [
+    ...found.filter((item) => isDutyItemOverdue(item, today)),
+    ...found.filter((item) => !isDutyItemOverdue(item, today)),
+  ]
   const shown = buildDutyItemRows(all, today, t)
   const rows = all.map((item, at) => ({
     href: dutyItemPath(item.id),

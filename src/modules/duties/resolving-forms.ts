@@ -1,18 +1,18 @@
 // Finds the form in which a user can resolve a compliance result of a yearly duty.
 import {can, type Reader, rowById} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
 import {findSignatureForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {findDutyYear} from './duty.store.ts'
-import {type DutyKind, type DutyTable, dutyPath, dutySubject, type DutyItemTable, dutyItemPath} from './duty.ts'
+import {type DutyItemTable, type DutyKind, type DutyTable, dutyItemPath, dutyPath, dutySubject} from './duty.ts'
 import {findEthicsYear} from './ethics/ethics.store.ts'
 import {ethicsYearPath} from './ethics/ethics.ts'
 import {findPmqaSubmission} from './office-year.store.ts'
 import {disclosurePath, listItemLivePages} from './openness/disclosure.ts'
 import {type DisclosureSummary, summarisePublications} from './openness/year-facts.ts'
 import {loadPmqaYear} from './pmqa/pmqa.store.ts'
-import {hasReachedPmqaStage, pmqaYearPath, type PmqaStage} from './pmqa/pmqa.ts'
+import {hasReachedPmqaStage, type PmqaStage, pmqaYearPath} from './pmqa/pmqa.ts'
 
 type Year = {fiscalYear: number}
 
@@ -40,7 +40,8 @@ const publicationForm = ({id, state, page}: DutyItemTable) =>
  * Returns the form for correcting a publication date. Content that Mukda published late may have appeared elsewhere on
  * time, which is recorded as a dated link.
  */
-const publicationDateForm = ({id, itemId, url}: DisclosureSummary) => disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
+const publicationDateForm = ({id, itemId, url}: DisclosureSummary) =>
+  disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
 
 export const disclosureResolvingForm = inOpenYear('openness', async (db, duty) => {
   const {unpublished, latest} = await summarisePublications(db, duty)
@@ -51,11 +52,17 @@ export const disclosureResolvingForm = inOpenYear('openness', async (db, duty) =
 const giftReportForm = inOpenYear('openness', async (db, duty) => {
   const {items, giftReport} = await summarisePublications(db, duty)
   if (giftReport) return publicationDateForm(giftReport)
-  const item = items.find((each) => each.state !== 'dropped' && listItemLivePages(each).some(({page}) => page === 'gift-report'))
+  const item = items.find(
+    (each) => each.state !== 'dropped' && listItemLivePages(each).some(({page}) => page === 'gift-report'),
+  )
   return item ? publicationForm(item) : `${dutyPath(duty.id)}/item`
 })
 
-export async function giftPolicyResolvingForm(year: Year, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function giftPolicyResolvingForm(
+  year: Year,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   if (fact !== 'giftPolicyDeclaredOn') return giftReportForm(year, fact, context)
   const {deps, caller, unitId} = context
   const isOver = year.fiscalYear < fiscalYearOf(deps.clock.today())
@@ -85,7 +92,11 @@ export const pmqaSubmissionResolvingForm = inOpenYear('pmqa', async (db, {id}, c
  * Finds the form that resolves a compliance result of a PMQA assessment. Reviewed answers change only by an amendment,
  * and after the assessor's result only the assessor's score can be corrected.
  */
-export async function pmqaAssessmentResolvingForm(id: string, fact: string, {deps: {db}}: ResolvingFormContext): Promise<ResolvingForm> {
+export async function pmqaAssessmentResolvingForm(
+  id: string,
+  fact: string,
+  {deps: {db}}: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)
   if (!duty) return null

@@ -7,7 +7,11 @@ import {dutiesPath, dutySubject} from './duty.ts'
 export const lateDutyItemsPath = `${dutiesPath}/late`
 export const dutyCalendarPath = `${dutiesPath}/calendar`
 
-const tabLabelsByPath = {[dutiesPath]: 'duty.many', [lateDutyItemsPath]: 'duty.late', [dutyCalendarPath]: 'duty.calendar'}
+const tabLabelsByPath = {
+  [dutiesPath]: 'duty.many',
+  [lateDutyItemsPath]: 'duty.late',
+  [dutyCalendarPath]: 'duty.calendar',
+}
 
 export const dutyTabs = (ability: Ability, current: string, t: Translate) =>
   canSome(ability, 'read', dutySubject)

@@ -1,21 +1,23 @@
 // The tasks for duty items. Owners see their open items, and the year's editors see the items that are late or have no
 // owner.
 import {type Caller, canSome, type Deps} from '#core'
-import {literalMessage, type BriefingContribution} from '#services/briefing'
+import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {dutyItemPath, dutyItemSubject} from './duty.ts'
-import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/standing.store.ts'
+import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/summary.store.ts'
 import {lateDutyItemsPath} from './tabs.ts'
 
 export const dutyItemTasks: ReadTasks = async ({db}, {actor}) => {
   if (!(await hasOpenDutyItems(db, {ownerId: actor.accountId}))) return []
-  return (await listOpenItemsByAccount(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
-    label: {key: 'dutyItem.task', values: {code}},
-    groupLabel: {key: 'dutyItem.tasks', values: {kind}},
-    about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
-    href: dutyItemPath(id),
-    dueOn,
-  }))
+  return (await listOpenItemsByAccount(db, {accountId: actor.accountId})).map(
+    ({id, code, title, kind, fiscalYear, dueOn}) => ({
+      label: {key: 'dutyItem.task', values: {code}},
+      groupLabel: {key: 'dutyItem.tasks', values: {kind}},
+      about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
+      href: dutyItemPath(id),
+      dueOn,
+    }),
+  )
 }
 
 export async function lateDutyItemTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {

@@ -1,10 +1,16 @@
-import {type Abilities, type DefineAbilities, type Office, approverOffices} from '#core'
+import {type Abilities, approverOffices, type DefineAbilities, type Office} from '#core'
 import {proposerActions} from '#services/approvals'
-import {caseManagerRoles, disciplineDocumentType, docketSubject, lineOfCommand, fallbackCaseManagerRole} from './docket/docket.ts'
+import {deniedRequestsKey, docketDutiesKey, expiredDocketDutiesKey, managedRequestsKey} from './actor-links.ts'
+import {
+  caseManagerRoles,
+  disciplineDocumentType,
+  docketSubject,
+  fallbackCaseManagerRole,
+  lineOfCommand,
+} from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
-import {agendaExclusionAbilities} from './resolution/withheld.ts'
-import {deniedRequestsKey, docketDutiesKey, expiredDocketDutiesKey, managedRequestsKey} from './ties.ts'
+import {agendaExclusionAbilities} from './resolution/agenda-exclusions.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -35,7 +41,11 @@ declare module '#core' {
  * The actions that each type of assignment grants. `inquire` covers an inquiry committee's steps, and `edit` all other
  * steps. None grants `assign`, which manages assignments and access bars.
  */
-const actionsByDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
+const actionsByDuty = {
+  officer: ['read', 'inquire', 'edit'],
+  investigator: ['read', 'inquire'],
+  reader: ['read'],
+} as const
 
 /**
  * Defines access to dockets. A docket is open to its case manager (`desk`), to the people assigned to it and, once
@@ -49,7 +59,9 @@ export const abilities: DefineAbilities = (define) => {
   const entering = provinces('hr-head', 'hr-officer', 'head-of-office')
   allow('enter', docketSubject, {unitId: {$in: entering}})
   allow('count', docketSubject, {unitId: {$in: provinces(...caseManagerRoles, 'auditor')}})
-  allow('tally', docketSubject, {unitId: {$in: [...provinces(...lineOfCommand), ...provincesWithDisciplinaryPower(define)]}})
+  allow('tally', docketSubject, {
+    unitId: {$in: [...provinces(...lineOfCommand), ...provincesWithDisciplinaryPower(define)]},
+  })
   for (const desk of caseManagerRoles)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: provincesWithDisciplinaryPower(define)}, state: {$ne: 'received'}})
@@ -104,7 +116,10 @@ function approvalAbilities(define: Abilities): void {
   allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.
-  const otherOffices = {matter, office: {$nin: approverOffices.filter((office) => provincesWithDisciplinaryPower(define, office).length > 0)}}
+  const otherOffices = {
+    matter,
+    office: {$nin: approverOffices.filter((office) => provincesWithDisciplinaryPower(define, office).length > 0)},
+  }
   forbid('decide', 'DecisionStep', otherOffices)
   forbid(['read', 'follow'], 'DecisionStep', {...otherOffices, decisionId: {$nin: ownDecisions}})
   if (barred.length === 0) return

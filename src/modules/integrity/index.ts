@@ -5,43 +5,43 @@ import {scheduleJob} from '#services/jobs'
 import {withRecordCoverage} from '#services/live-pages'
 import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {loadIntegrityActorLinks} from './actor-links.ts'
 import {docketDeadlineTasks} from './clock/tasks.ts'
 import {complainantByReceipt, unsealingTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
-import {hasUnmanagedOrWithdrawnDockets, docketRecords} from './docket/docket.store.ts'
-import {complaintsPath, disciplineDocumentType, docketSubject, docketStepSubject} from './docket/docket.ts'
+import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
+import {complaintsPath, disciplineDocumentType, docketStepSubject, docketSubject} from './docket/docket.ts'
 import {accountConfirmationTasks, custodianTasks} from './docket/people/people.tasks.ts'
 import {docketReadersHealthCheck} from './docket/readers.store.ts'
 import {canListDockets} from './docket/tabs.ts'
-import {syncDocketAccess, refreshAllDocketAccess} from './docket/watch/watch.ts'
-import {gifts, giftPolicies} from './gift/gift.store.ts'
-import {giftSubject, giftsPath, giftPolicyDocumentType} from './gift/gift.ts'
+import {refreshAllDocketAccess, syncDocketAccess} from './docket/watch/watch.ts'
+import {giftPolicies, gifts} from './gift/gift.store.ts'
+import {giftPolicyDocumentType, giftSubject, giftsPath} from './gift/gift.ts'
 import {giftPolicyLivePage, giftStatisticsLivePage} from './gift/live.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {giftTasks} from './gift/tasks.ts'
-import {syncInquiryMembersNightly} from './inquiry/follow.ts'
+import {syncInquiryMembersNightly} from './inquiry/member-sync.ts'
+import {findGiftOrInterestConflicts} from './interest/conflicts.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {interestsPath} from './interest/interest.ts'
 import {syncPostChangesWithOrders} from './interest/listener.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
-import {findGiftOrInterestConflicts} from './interest/tied.ts'
 import {ownCaseTasks} from './own/own.tasks.ts'
 import {ownCasesPath} from './own/own.ts'
 import {complaintRecordSource, giftRecordSource} from './records-begin.store.ts'
 import {complaintPortal} from './report/report.portal.ts'
+import {loadAgendaExclusions} from './resolution/agenda-exclusions.ts'
 import {committeeMatterListener} from './resolution/listener.ts'
 import {caseBundlePanels} from './resolution/resolution.panel.ts'
-import {loadAgendaExclusions} from './resolution/withheld.ts'
-import {docketRuleSubjects, accusedRecordKinds} from './rule-subject/rule-subject.ts'
+import {accusedRecordKinds, docketRuleSubjects} from './rule-subject/rule-subject.ts'
 import {docketSubjectDefinitions} from './rule-subject/subjects.ts'
 import {complaintChannelsPage, complaintProcedurePage, complaintStatisticsPage} from './statistics/live.ts'
 import {canSeePublicComplaintStatistics, statisticsPath} from './statistics/statistics.ts'
-import {loadIntegrityActorLinks} from './ties.ts'
 
 export type {HandedOverMatter} from './centre/centre.ts'
-export {listDocketUpdatesForCentre, extractDocketForCentre, createDocketFromHandover} from './centre/centre.ts'
-export {mentionsPosition, mentionsFullName} from './docket/concern.ts'
+export {createDocketFromHandover, extractDocketForCentre, listDocketUpdatesForCentre} from './centre/centre.ts'
+export {mentionsFullName, mentionsPosition} from './docket/concern.ts'
 export {complaintCategories, docketSubject, lineOfCommand} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/gift.store.ts'
 export {policyPath as giftPolicyPath} from './gift/gift.ts'
@@ -52,7 +52,8 @@ export const complaintSubject = docketSubjectDefinitions.complaint
 export const integrity: Module = {
   name: 'integrity',
   abilities,
-  ties: async (...args) => Object.assign({}, ...(await Promise.all([loadIntegrityActorLinks(...args), loadAgendaExclusions(...args)]))),
+  ties: async (...args) =>
+    Object.assign({}, ...(await Promise.all([loadIntegrityActorLinks(...args), loadAgendaExclusions(...args)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...docketRecords,
@@ -129,7 +130,8 @@ export const integrity: Module = {
   async start({db}) {
     // Dockets from an earlier release predate the second reader. The guard job assigns them to that reader, or excludes
     // that reader from them.
-    if (await hasUnmanagedOrWithdrawnDockets(db)) await scheduleJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
+    if (await hasUnmanagedOrWithdrawnDockets(db))
+      await scheduleJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },
   jobs: {
     'integrity.guard': refreshAllDocketAccess,

@@ -1,10 +1,15 @@
 // All kinds of step, in the order in which the page of a docket offers them.
 
 import {appealDecidedStep, appealExtendedStep, appealedStep} from './appeal/appeal.ts'
-import {restartProceedingsStep, penaltyCancelledStep} from './appeal/undoing.ts'
+import {penaltyCancelledStep, restartProceedingsStep} from './appeal/cancellation.ts'
 import {accusedDiedStep, accusedLeftStep, accusedMovedStep} from './branch/accused.ts'
-import {findingReceivedStep, manifestOffenceStep, findingReviewAnsweredStep, findingReviewRequestedStep} from './branch/finding.ts'
-import {complainantAdditionStep, complainantNotifiedStep} from './complainant/told.ts'
+import {
+  findingReceivedStep,
+  findingReviewAnsweredStep,
+  findingReviewRequestedStep,
+  manifestOffenceStep,
+} from './branch/finding.ts'
+import {complainantAdditionStep, complainantNotifiedStep} from './complainant/correspondence.ts'
 import {centreHandoverStep} from './complaint/taken-over.ts'
 import {defineAmendmentSteps} from './correction/amendment.ts'
 import {caseDiaryStep} from './docket/note.ts'
@@ -21,7 +26,7 @@ import {sentToCommitteeStep} from './resolution/sending.ts'
 import {groundsDecidedStep} from './screening/grounds.ts'
 import {docketMergedStep} from './screening/joined.ts'
 import {complaintScreenedStep} from './screening/screened.ts'
-import {referralReceivedStep, caseReferredStep} from './screening/sent-on.ts'
+import {caseReferredStep, referralReceivedStep} from './screening/sent-on.ts'
 import type {StepKind} from './step/step.ts'
 
 export const docketStepKinds: readonly StepKind[] = [
@@ -78,4 +83,5 @@ export const docketStepKinds: readonly StepKind[] = [
   ...defineAmendmentSteps((name) => findDocketStepKind(name)),
 ]
 
-export const findDocketStepKind = (name: string): StepKind | undefined => docketStepKinds.find(({kind}) => kind === name)
+export const findDocketStepKind = (name: string): StepKind | undefined =>
+  docketStepKinds.find(({kind}) => kind === name)

@@ -41,7 +41,12 @@ export function requireChangeAvailable<R>({isOpen}: {isOpen(row: R): boolean}, r
 }
 
 /** Validates that the date of an action is neither in the future nor before `earliest`. */
-export function validateRecordedActDate(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
+export function validateRecordedActDate(
+  field: string,
+  day: Day | null | undefined,
+  today: Day,
+  earliest?: Day | null,
+): Problem[] {
   if (!day) return []
   if (day > today) return [problemAt(field, 'gift.problem.notYet')]
   return earliest && day < earliest ? [problemAt(field, 'gift.problem.tooEarly', {day: earliest})] : []

@@ -12,7 +12,10 @@ import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
 export const complaintRecordSource: RecordSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {
-    return listEarliestDates((await selectPubliclyCountedDockets(db, today)).dockets.where('docket.kind', '=', 'complaint'), 'receivedOn')
+    return listEarliestDates(
+      (await selectPubliclyCountedDockets(db, today)).dockets.where('docket.kind', '=', 'complaint'),
+      'receivedOn',
+    )
   },
 }
 

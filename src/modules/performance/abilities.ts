@@ -1,8 +1,8 @@
 import type {DefineAbilities} from '#core'
 import {proposerActions} from '#services/approvals'
+import {excludeFormerUnitRecords, getServingOfficialId} from './actor-links.store.ts'
 import {agreementMatter} from './agreement/agreement.ts'
 import {roundMatter} from './round/round.ts'
-import {excludeFormerUnitRecords, getServingOfficialId} from './ties.store.ts'
 
 declare module '#core' {
   interface Permissions {

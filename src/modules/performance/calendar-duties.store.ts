@@ -1,4 +1,4 @@
-import {singleActSubject, defineCalendarDuty} from '#modules/compliance'
+import {defineCalendarDuty, singleActSubject} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
 import {findAppraisalRoundResolvingForm, findFirstAgreementResolvingForm} from './resolving-forms.store.ts'
 import {appraisalsPath, roundPath} from './round/round.ts'

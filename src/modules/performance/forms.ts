@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {field} from '#web'
-import {optionalYesNo, choices} from '#web/fields'
+import {choices, optionalYesNo} from '#web/fields'
 
 /** Builds a required yes-or-no radio field. `yes` and `no` are the message keys of the two choices. */
 export function requiredYesNoField(yes: string, no: string) {

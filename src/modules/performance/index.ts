@@ -5,26 +5,27 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {loadPerformanceActorLinks} from './actor-links.store.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
-import {agreementMatter, agreementSubject, agreementsPath, agreementChangePaperAct} from './agreement/agreement.ts'
+import {agreementChangePaperAct, agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
 import {agreementAgendaOfferKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {appraisalTasks} from './appraisal/appraisal.tasks.ts'
-import {syncAppraisalsJob, appraisalFormsPath, createAppraisalsJob} from './appraisal/appraisal.ts'
-import {syncAppraisalsNightly, createRoundAppraisals} from './appraisal/forms.actions.ts'
+import {appraisalFormsPath, createAppraisalsJob, syncAppraisalsJob} from './appraisal/appraisal.ts'
+import {createRoundAppraisals, syncAppraisalsNightly} from './appraisal/forms.actions.ts'
 import {performanceCalendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
-import {exportScoresJob, exportScoreDistributionJob, exportPendingAppraisalsJob} from './calibration/calibration.ts'
+import {exportPendingAppraisalsJob, exportScoreDistributionJob, exportScoresJob} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {appraisalScoresSheet} from './calibration/scores/index.ts'
 import {scoreDistributionSheet} from './calibration/spread/index.ts'
 import {pendingAppraisalsSheet} from './calibration/waiting/index.ts'
 import {closingTasks} from './closing/closing.tasks.ts'
-import {closingAct, closingMatter, agreementClosings} from './closing/closing.ts'
+import {agreementClosings, closingAct, closingMatter} from './closing/closing.ts'
 import {agreementBriefingItems} from './dashboard/briefing.ts'
 import {agreementOverviewCards} from './dashboard/dashboard.page.ts'
 import {agreementIntake} from './import/agreement-import.actions.ts'
@@ -33,9 +34,15 @@ import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
 import {completeFullyReleasedRounds, scoresIntake} from './paper-scores/paper-scores.actions.ts'
 import {recordWarnings} from './round/announcement-warnings.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
-import {loadPerformanceActorLinks} from './ties.store.ts'
 
-export {selectCompetencyGaps, hasDestroyedRound, loadSuperiorsLookup, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from './appraisal/gaps.store.ts'
+export {getServingOfficialId} from './actor-links.store.ts'
+export {
+  hasDestroyedRound,
+  loadSuperiorsLookup,
+  selectCompetencyGaps,
+  selectReleasedAppraisals,
+  selectStatedDevelopmentNeeds,
+} from './appraisal/gaps.store.ts'
 export {publishHonours} from './calibration/honours/index.ts'
 export {copyScreeningToAppraisalRounds} from './calibration/screening/index.ts'
 export {optionalDecimal} from './decimal-field.ts'
@@ -46,16 +53,15 @@ export {prepareRoundsForScoreImport} from './paper-scores/paper-scores.actions.t
 export {countAgreementRenewals} from './renewal/renewal.store.ts'
 export {areFinalReportsSent} from './report/report.store.ts'
 export {
-  loadAppraisalRoundsEndingOn,
-  listAppraisedOfficialIds,
   findReplaceableScore,
+  listAppraisedOfficialIds,
+  loadAppraisalRoundsEndingOn,
   loadScoresForSalaryIncrease,
   screeningCommittees,
 } from './round/results.store.ts'
 export {loadOfficeRatingBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
 export {gradeColumn, listScoreScaleWarnings, scoreColumn} from './score-column.ts'
-export {getServingOfficialId} from './ties.store.ts'
 
 export const performance: Module = {
   name: 'performance',
@@ -88,7 +94,8 @@ export const performance: Module = {
   },
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementOnPaperHandler,
-    [agreementChangePaperAct]: async () => (await import('./agreement/change-from-paper.actions.ts')).agreementChangeOnPaperHandler,
+    [agreementChangePaperAct]: async () =>
+      (await import('./agreement/change-from-paper.actions.ts')).agreementChangeOnPaperHandler,
     [closingAct]: async () => (await import('./closing/closing.actions.ts')).agreementClosingPaperAct,
     'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
     'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
@@ -111,7 +118,10 @@ export const performance: Module = {
   tasks: [
     defineTaskSource(anyAudience(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
     // An official without a role reports only on a personal agreement, which has no closing sheet.
-    defineTaskSource(({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'), closingTasks),
+    defineTaskSource(
+      ({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'),
+      closingTasks,
+    ),
     defineTaskSource(
       anyAudience(
         whoCan('assess', 'AppraisalShare'),

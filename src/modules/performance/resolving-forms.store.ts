@@ -1,12 +1,17 @@
 // Finds the forms that resolve compliance results about agreements and appraisal rounds.
 
 import {can, type Reader, rowById} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementPath, agreementSubject, agreementsPath, hasExternalReceiver} from './agreement/agreement.ts'
-import {appraisalSubject, appraisalFormPath, isImportedAppraisal, listReversibleAppraisalSteps} from './appraisal/appraisal.ts'
+import {
+  appraisalFormPath,
+  appraisalSubject,
+  isImportedAppraisal,
+  listReversibleAppraisalSteps,
+} from './appraisal/appraisal.ts'
 import {paperScoresPath} from './paper-scores/paper-scores.ts'
 import {releaseDatePath, roundPath, roundSubject} from './round/round.ts'
 import type {AgreementTable} from './tables.ts'
@@ -49,7 +54,11 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string | null
   return hasExternalReceiver(agreement) ? `${path}/signature/correction` : null
 }
 
-async function nextStep(context: ResolvingFormContext, agreement: AgreementProgress, fact: string): Promise<ResolvingForm> {
+async function nextStep(
+  context: ResolvingFormContext,
+  agreement: AgreementProgress,
+  fact: string,
+): Promise<ResolvingForm> {
   const {id, state} = agreement
   if (state === 'proposed') return findSignatureForm(agreementSubject, id, context)
   const href = nextStepPath(agreement, fact)
@@ -57,7 +66,11 @@ async function nextStep(context: ResolvingFormContext, agreement: AgreementProgr
   return state === 'signed' ? findSignatureCorrection(agreementSubject, id, context) : null
 }
 
-export async function findAgreementResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findAgreementResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const agreement = await agreementsWithProgress(context.deps.db).where('agreement.id', '=', id).executeTakeFirst()
   return agreement ? nextStep(context, agreement, fact) : null
 }
@@ -66,7 +79,10 @@ export async function findAgreementResolvingForm(id: string, fact: string, conte
  * Finds the resolving form for the fiscal year's first signed agreement, or else for the agreement closest to being
  * signed.
  */
-export async function findFirstAgreementResolvingForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findFirstAgreementResolvingForm(
+  fiscalYear: number,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const all = await agreementsWithProgress(context.deps.db)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .where('unit.provinceId', '=', context.unitId ?? '')
@@ -85,7 +101,10 @@ export async function findFirstAgreementResolvingForm(fiscalYear: number, contex
  * Finds the form for the next step towards releasing a half-year's appraisal results. A round that was not opened
  * before its end is assumed to have been held on paper.
  */
-export async function findAppraisalRoundResolvingForm(endsOn: Day, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findAppraisalRoundResolvingForm(
+  endsOn: Day,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const round = await deps.db
     .selectFrom('appraisalRound')
@@ -110,7 +129,11 @@ export async function findAppraisalRoundResolvingForm(endsOn: Day, context: Reso
  * Finds the form that lets an appraisal be scored again, which corrects its score or rating. Other facts have no form,
  * because the announced round fixes the period and weights.
  */
-export async function findAppraisalResolvingForm(id: string, fact: string, {deps, caller}: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findAppraisalResolvingForm(
+  id: string,
+  fact: string,
+  {deps, caller}: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const appraisal = await rowById(deps.db, 'appraisal', id)
   if (!appraisal || !['score', 'grade', 'gradeFromBands'].includes(fact)) return null
   const isAllowed = can(caller.ability, 'edit', appraisalSubject, appraisal)

@@ -3,7 +3,7 @@ import {findDepartedOfficialIds} from '#modules/personnel'
 import type {Day} from '#thai'
 import {getEditionAfterChange} from './agreement/change.ts'
 import {appraisalsWithNames} from './appraisal/appraisal.store.ts'
-import {loadHierarchyWithSuccessors, listRoundUnitIds} from './appraisal/house.store.ts'
+import {listRoundUnitIds, loadHierarchyWithSuccessors} from './appraisal/hierarchy.store.ts'
 import {listSuperiorsOnDate} from './appraisal/superiors.ts'
 import {listOpenAppraisalRounds} from './round/round.store.ts'
 
@@ -31,7 +31,9 @@ export async function listUnscoredSharesOfAssessor(db: Reader, officialId: strin
       .where('share.unitId', 'in', ['', ...vacant])
       .execute()
     for (const row of rows)
-      if (listSuperiorsOnDate(hierarchy, row.officialId, row.shareUnitId, row.shareStartsOn)[0]?.officialId === officialId)
+      if (
+        listSuperiorsOnDate(hierarchy, row.officialId, row.shareUnitId, row.shareStartsOn)[0]?.officialId === officialId
+      )
         found.push(row)
   }
   return [...new Map(found.map((row) => [row.shareId, row])).values()]

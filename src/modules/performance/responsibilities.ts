@@ -6,15 +6,15 @@ import {agreementPath, agreementTitle} from './agreement/agreement.ts'
 import type {AppraisalRow} from './appraisal/appraisal.store.ts'
 import {appraisalFormPath} from './appraisal/appraisal.ts'
 import {appraisalShares} from './appraisal/records.store.ts'
-import {assignAssessor, endUnitAssessor, assignUnitAssessor} from './assessor/assessor.actions.ts'
+import {assignAssessor, assignUnitAssessor, endUnitAssessor} from './assessor/assessor.actions.ts'
 import {unitAssessors} from './assessor/unit-assessor.store.ts'
 import {unitAssessorsPath} from './assessor/unit-assessor.ts'
 import {reassignIndicatorOwner} from './indicator/indicator.actions.ts'
 import {indicatorPath} from './indicator/result.ts'
 import {reassignIndicatorCopies} from './renewal/renewal.actions.ts'
 import {
-  listOpenAppraisalsOfReviewer,
   listOpenAgreementsOfOfficial,
+  listOpenAppraisalsOfReviewer,
   listOpenIndicatorsOfOwner,
   listUnscoredSharesOfAssessor,
   unitsAssessedBy,
@@ -53,7 +53,10 @@ const appraisal: ResponsibilityKind = {
   label: 'appraisal.handover.shares',
   columns: ['appraisal_share.assessor_id', 'appraisal.assessor_id'],
   of: async (db, {officialId}, _day, _t, {clock}) =>
-    (await listUnscoredSharesOfAssessor(db, officialId, clock.today())).map((row) => ({...toResponsibility(row), id: row.shareId})),
+    (await listUnscoredSharesOfAssessor(db, officialId, clock.today())).map((row) => ({
+      ...toResponsibility(row),
+      id: row.shareId,
+    })),
   async pass(tx, {id, to, reason}) {
     const {appraisalId, version} = await appraisalShares.locked(tx, id, null)
     await assignAssessor(tx, {appraisalId, shareId: id}, {assessor: to!, reason, version})

@@ -146,9 +146,15 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
       within('deputy-governor'),
     )
   if (has('head-of-office'))
-    allow('read', 'Official', listGroupFields('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
+    allow(
+      'read',
+      'Official',
+      listGroupFields('basic', 'contact', 'person', 'service', 'career'),
+      within('head-of-office'),
+    )
   if (has('unit-head')) allow('read', 'Official', listGroupFields('basic', 'contact', 'person'), within('unit-head'))
-  if (has('chief-auditor', 'auditor')) allow('read', 'Official', listGroupFields('basic'), within('chief-auditor', 'auditor'))
+  if (has('chief-auditor', 'auditor'))
+    allow('read', 'Official', listGroupFields('basic'), within('chief-auditor', 'auditor'))
   allow('handOver', 'Official', within(...registrars, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'))
   if (actor.officialId === null) {
     // An HR account may predate the register and never be linked to its owner's file, so the user's own file is

@@ -1,9 +1,9 @@
 // The API descriptions of the lists of officials, positions and orders.
 import {z} from 'zod'
 import {
+  type ApiListDescription,
   arrangementQuery,
   badge,
-  type ApiListDescription,
   day,
   href,
   id,
@@ -11,8 +11,8 @@ import {
   maybeText,
   opaqueObject,
   opaqueObjects,
-  text,
   pickListFields,
+  text,
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
@@ -24,7 +24,11 @@ import {positionFilterChoices, positionSortOrders} from './position/position-lis
 
 const q = text.describe('Words to look for.')
 const unit = id.describe('A unit, with all that belongs to it.')
-const ranks = {kind: z.enum(positionFilterChoices.kind), type: z.enum(positionFilterChoices.type), level: z.enum(positionFilterChoices.level)}
+const ranks = {
+  kind: z.enum(positionFilterChoices.kind),
+  type: z.enum(positionFilterChoices.type),
+  level: z.enum(positionFilterChoices.level),
+}
 const holder = z.looseObject({
   name: text.describe('The name, or a note that the reader may not see it.'),
   href: linkTo('the personnel file'),
@@ -62,8 +66,12 @@ export const lists: Record<string, ApiListDescription> = {
       ...pickListFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
       ...pickListFields('arrangement', 'counts'),
       pager: opaqueObject.nullable().describe('The links to other pages of a sorted list; else null.'),
-      columns: opaqueObjects.describe('The further columns that are shown, such as the column by which the list is sorted.'),
-      headSort: opaqueObject.nullable().describe('Always null, because the list is in the order of names unless it is sorted.'),
+      columns: opaqueObjects.describe(
+        'The further columns that are shown, such as the column by which the list is sorted.',
+      ),
+      headSort: opaqueObject
+        .nullable()
+        .describe('Always null, because the list is in the order of names unless it is sorted.'),
       showsUsualColumns: z.boolean().describe('False if the reader has chosen other columns.'),
       notes: z.array(text).describe('Remarks on how the further columns are calculated.'),
       choose: linkTo('the form that chooses columns and further filters'),
@@ -77,7 +85,15 @@ export const lists: Record<string, ApiListDescription> = {
   },
   [positionsPath]: {
     summary: 'Positions with their holders',
-    query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(positionSortOrders), ...arrangementQuery},
+    query: {
+      q,
+      unit,
+      ministry: text,
+      ...ranks,
+      state: z.enum(occupancies),
+      order: z.enum(positionSortOrders),
+      ...arrangementQuery,
+    },
     item: {
       id,
       href,
@@ -106,7 +122,11 @@ export const lists: Record<string, ApiListDescription> = {
       q,
       year,
       official: id.describe('Only orders that name this official.'),
-      ...{kind: z.enum(orderFilterChoices.kind), state: z.enum(orderFilterChoices.state), origin: z.enum(orderFilterChoices.origin)},
+      ...{
+        kind: z.enum(orderFilterChoices.kind),
+        state: z.enum(orderFilterChoices.state),
+        origin: z.enum(orderFilterChoices.origin),
+      },
       order: z.enum(orderListSortOrders),
       ...arrangementQuery,
     },

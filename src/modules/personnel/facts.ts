@@ -1,16 +1,20 @@
-import {type RecordBatch, type Deps, type Reader, readBatch, readInBatches} from '#core'
-import {readFilteredBatch, type RuleRecord, type RuleSubject, type FactChangeDate} from '#core/rules'
+import {type Deps, type Reader, type RecordBatch, readBatch, readInBatches} from '#core'
+import {type FactChangeDate, type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {loadDatedRowsInForce, applyPostingsOnDate} from './official/moment/moment.store.ts'
+import {applyPostingsOnDate, loadDatedRowsInForce} from './official/moment/moment.store.ts'
 import {readableNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
 import {findOfficialResolutionForm} from './official/rule-subject/rule-subject.forms.ts'
 import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
-import {type CircumstancesOnDate, reconstructCircumstances, officialSubjectDefinition} from './official/rule-subject/rule-subject.ts'
+import {
+  type CircumstancesOnDate,
+  officialSubjectDefinition,
+  reconstructCircumstances,
+} from './official/rule-subject/rule-subject.ts'
 import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
 import {probationOccurrences} from './probation/occurrences.ts'
-import {probationRule, loadPersonnelRuleParameters} from './probation/probation.ts'
+import {loadPersonnelRuleParameters, probationRule} from './probation/probation.ts'
 
 const columns = [
   'id',

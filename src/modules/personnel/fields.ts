@@ -11,4 +11,5 @@ export const changeOrCorrectionOptions = (messages: string) => (t: Translate) =>
   }))
 
 /** Returns a value for a form's `adapt` that omits all these fields, so that their values are null. */
-export const omitFormFields = (fields: Fields): object => Object.fromEntries(Object.keys(fields).map((name) => [name, null]))
+export const omitFormFields = (fields: Fields): object =>
+  Object.fromEntries(Object.keys(fields).map((name) => [name, null]))

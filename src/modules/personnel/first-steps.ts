@@ -11,7 +11,8 @@ const buildTask = (name: string, href: string): Task[] => [
 
 /** Asks HR to import the officials while the register is empty. */
 export const initialImportTasks: ReadTasks = async ({db}, {ability}) => {
-  if (canSome(ability, 'apply', 'Import') && (await isRegisterEmpty(db, 'official'))) return buildTask('officials', importsPath)
+  if (canSome(ability, 'apply', 'Import') && (await isRegisterEmpty(db, 'official')))
+    return buildTask('officials', importsPath)
   return []
 }
 

@@ -24,11 +24,11 @@ import {leaveRecords} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {leaveTotalsIntake} from './leave/totals.actions.ts'
 import {comparisonIntake} from './liaison/comparison.actions.ts'
-import {comparisons, commissionLetters, liaisonAbilities} from './liaison/liaison.ts'
+import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlan, hrReport, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
 import {departedOfficials, officeHolders} from './office-holders.store.ts'
-import {endRolesOnOfficialEvents, restoreRoles, applyDueChangesNightly} from './official/forthcoming/index.ts'
+import {applyDueChangesNightly, endRolesOnOfficialEvents, restoreRoles} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
 import {alertOverseerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
@@ -53,24 +53,28 @@ import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {unitsIntake} from './unit/unit-seed.actions.ts'
 
-export {type OfficialNameMatch, splitNameAndPositionNumber, findOfficialsByName} from '#services/accounts'
+export {findOfficialsByName, type OfficialNameMatch, splitNameAndPositionNumber} from '#services/accounts'
 export {
+  assertOfficialStays,
   findDepartedOfficialIds,
   findExpectedLeaverIds,
   type LastServiceDayLookup,
   loadLastServiceDayLookup,
   loadServiceTimeline,
-  assertOfficialStays,
   loadServiceTimelines,
 } from './departure/departure.store.ts'
 export {findDepartureDate, isAfterLastServiceDay, isOutOfServiceOn, listMoveDates} from './departure/departure.ts'
-export {isOutOfService, firstMoveDateSql} from './departure/filters.store.ts'
-export {type FiledResultHandlers, recordAppraisalResults, removeAppraisalResult} from './entry/appraisal-result.actions.ts'
+export {firstMoveDateSql, isOutOfService} from './departure/filters.store.ts'
+export {
+  type FiledResultHandlers,
+  recordAppraisalResults,
+  removeAppraisalResult,
+} from './entry/appraisal-result.actions.ts'
 export type {Career} from './entry/career.store.ts'
 export {streamCareers} from './entry/career.store.ts'
 export {lockDecorations} from './entry/decoration-entry.actions.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
-export {recordDecorations, syncTrainingEntries, removeDecoration} from './entry/entry-batch.actions.ts'
+export {recordDecorations, removeDecoration, syncTrainingEntries} from './entry/entry-batch.actions.ts'
 export {describeEntryPayload} from './entry/entry-summary.ts'
 export {hasUnits} from './first-steps.store.ts'
 export {handoverTasks} from './handover/handover.tasks.ts'
@@ -78,9 +82,9 @@ export type {ImportOptions, ImportReport} from './import/import-officials.ts'
 export {importOfficials} from './import/import-officials.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {loadHalfYearLeave} from './leave/half-year.store.ts'
-export {saveScheduledLeave, removeScheduledLeave} from './leave/leave.actions.ts'
-export {listActiveLeave, leaveEventSubjects, findLeaveById, listOfficialsWithLeaveChanges} from './leave/leave.store.ts'
-export {isIllness, officialLeaveTotalPath, leaveTotalsPath} from './leave/leave.ts'
+export {removeScheduledLeave, saveScheduledLeave} from './leave/leave.actions.ts'
+export {findLeaveById, leaveEventSubjects, listActiveLeave, listOfficialsWithLeaveChanges} from './leave/leave.store.ts'
+export {isIllness, leaveTotalsPath, officialLeaveTotalPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {describeDifference} from './liaison/difference.page.ts'
 export {agencyColumn} from './list-columns.ts'
@@ -89,66 +93,105 @@ export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
 export {adoptNewKeys} from './official/lost-keys/index.ts'
 export {formerNameParts, formerOfficialNames} from './official/moment/moment.names.ts'
-export {type OfficialPositionSummary, listUnitStaffOnDate, loadOfficialPositionsOnDate} from './official/moment/moment.store.ts'
-export {formatPositionLevel, officialPath, personnelTypes, formatPositionName} from './official/official.ts'
+export {
+  listUnitStaffOnDate,
+  loadOfficialPositionsOnDate,
+  type OfficialPositionSummary,
+} from './official/moment/moment.store.ts'
+export {formatPositionLevel, formatPositionName, officialPath, personnelTypes} from './official/official.ts'
 export {findOfficialByNationalId} from './official/official-batch.store.ts'
-export {type Relative, listOfficialRelatives} from './official/official-records.store.ts'
+export {listOfficialRelatives, type Relative} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
-export {atWork, isDepartedStatus, leftService, servesElsewhere, resolveOfficialStatus, suspended} from './official/official-status.ts'
+export {
+  atWork,
+  isDepartedStatus,
+  leftService,
+  resolveOfficialStatus,
+  servesElsewhere,
+  suspended,
+} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {matchesCurrentOfficialText} from './official/search/index.ts'
 export {isOwnFile, listOfficialIdsAndNames, recordSuperiorSignature} from './official/signers.ts'
 export {
   adjustStartForServiceBreaks,
+  loadOfficialTenures,
+  loadServicePeriods,
   rankManagerialPosition,
   type ServicePeriod,
-  loadServicePeriods,
   type Tenure,
-  loadOfficialTenures,
 } from './official/tenure/index.ts'
 export type {DisciplinaryOrderInput, DisciplinePlan} from './order/discipline/index.ts'
 export {
-  recordDisciplinaryOrder,
   findPayingOffice,
-  planDiscipline,
-  revertDisciplinaryOrder,
   listAbsenteesWithoutCase,
+  planDiscipline,
+  recordDisciplinaryOrder,
+  revertDisciplinaryOrder,
 } from './order/discipline/index.ts'
 export {citeResolution} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
 export type {IncreaseOrder} from './order/increase/increase.actions.ts'
-export {discardSalaryIncreaseOrder, draftSalaryIncreaseOrder, updateDraftOrderBudget} from './order/increase/increase.actions.ts'
+export {
+  discardSalaryIncreaseOrder,
+  draftSalaryIncreaseOrder,
+  updateDraftOrderBudget,
+} from './order/increase/increase.actions.ts'
 export {arrearsText, formatMonthlyArrears} from './order/increase/increase.paper.ts'
 export {
-  parseIncreaseFigures,
   type IncreaseFigures,
   type MonthAmount,
+  parseIncreaseFigures,
+  parseIncreaseTerms,
   type SalaryRounds,
   sumMonthlyAmounts,
-  parseIncreaseTerms,
 } from './order/increase/increase.ts'
 export {type ExpectedDeparture, listExpectedDepartures, salariesWithSource} from './order/line/line.store.ts'
 export {pickValuesSetByLine} from './order/line-values.ts'
-export {appointmentOrderActions, vacatesPosition, orderPath, orderStatusBadge, formatOrderNumber} from './order/order.ts'
+export {
+  appointmentOrderActions,
+  formatOrderNumber,
+  orderPath,
+  orderStatusBadge,
+  vacatesPosition,
+} from './order/order.ts'
 export {listPendingOrderedDepartures} from './order/ordered-exits.store.ts'
 export {findNextOrderIssuingForm} from './order/rule-subject/rule-subject.forms.ts'
 export {naccPositionRuleIds} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
 export {mapUnitsToDepartments} from './position/department.ts'
 export {governorPower} from './position/governor-power.ts'
-export {type PostOnDay, findPermittedPosition, searchPermittedPositions, loadPositionHoldersOnDate} from './position/position.store.ts'
+export {
+  findPermittedPosition,
+  loadPositionHoldersOnDate,
+  type PostOnDay,
+  searchPermittedPositions,
+} from './position/position.store.ts'
 export {administrations} from './position/position.ts'
 export {levelsByPositionType, positionTypes} from './position/position-level.ts'
-export {findCallerAgencyName, lockProvince, provinceOfUnit, type SuccessorUnit, findSuccessorUnit, findUnitByName} from './unit/unit.store.ts'
+export {
+  findCallerAgencyName,
+  findSuccessorUnit,
+  findUnitByName,
+  lockProvince,
+  provinceOfUnit,
+  type SuccessorUnit,
+} from './unit/unit.store.ts'
 export {isGroup, shippedUnits} from './unit/unit.ts'
-export {type UnitDirectory, type DirectoryUnit, loadUnitDirectoryOnDate, unitDirectory, unitFilter} from './unit/unit-directory.ts'
-export {formerUnitNames, unitNameOn, fiscalYearEndSql} from './unit/unit-name.store.ts'
+export {
+  type DirectoryUnit,
+  loadUnitDirectoryOnDate,
+  type UnitDirectory,
+  unitDirectory,
+  unitFilter,
+} from './unit/unit-directory.ts'
+export {fiscalYearEndSql, formerUnitNames, unitNameOn} from './unit/unit-name.store.ts'
 export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
 export {parseUnitsCsv} from './unit/unit-table.ts'
 export {agencyTarget} from './workbook/agency-target.ts'
 export {officialFinder} from './workbook/official-finder.ts'
 export {nameInRow, personColumns} from './workbook/person-columns.ts'
-export {toImportUnits, unitVocabularies} from './workbook/unit-words.ts'
+export {toImportUnits, unitVocabularies} from './workbook/unit-vocabulary.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 

@@ -2,14 +2,14 @@
 // an account.
 import {sql} from 'kysely'
 import type {Office, Reader} from '#core'
-import type {OfficeHolderQuery, OfficeHolder} from '#services/approvals'
+import type {OfficeHolder, OfficeHolderQuery} from '#services/approvals'
 import {type Day, fullName} from '#thai'
 import {loadServiceTimelines} from './departure/departure.store.ts'
 import {listOfficialDepartures} from './departure/departure.ts'
 import {applyPostingsOnDate} from './official/moment/moment.store.ts'
 import {leftService, suspended} from './official/official-status.ts'
-import {toMandateKind, parseGrantedAuthority} from './order/acting/acting.ts'
-import {scoreUnitHeadPosition, extractOfficeTitle, type TitledPosition} from './position/head-title.ts'
+import {parseGrantedAuthority, toMandateKind} from './order/acting/acting.ts'
+import {extractOfficeTitle, scoreUnitHeadPosition, type TitledPosition} from './position/head-title.ts'
 import {isGroup} from './unit/unit.ts'
 import {type DirectoryUnit, loadUnitDirectoryOnDate} from './unit/unit-directory.ts'
 
@@ -24,7 +24,11 @@ const titles: Record<Office, RegExp> = {
  * Scores how well a position matches an office; 0 means no match. If several positions in a unit match, the highest
  * score holds the office.
  */
-export function rankPositionForOffice(office: Office, unit: Pick<DirectoryUnit, 'kind' | 'name'>, post: TitledPosition): number {
+export function rankPositionForOffice(
+  office: Office,
+  unit: Pick<DirectoryUnit, 'kind' | 'name'>,
+  post: TitledPosition,
+): number {
   const title = extractOfficeTitle(post.title)
   if (office === 'unit-head' && !isGroup(unit)) return scoreUnitHeadPosition(unit.name, post)
   if (titles[office].test(title)) return 10
@@ -50,7 +54,8 @@ export async function officeHolders(db: Reader, sought: OfficeHolderQuery): Prom
   for (const each of units.toReversed()) {
     const over = office === 'unit-head' ? each.id : office === 'head-of-office' ? chiefsUnit : unit.provinceId
     for (const day of new Set([to, from]))
-      for (const holder of await findHoldersByPosition(db, office, each, day)) found.push({...holder, unitId: over, mandate: null})
+      for (const holder of await findHoldersByPosition(db, office, each, day))
+        found.push({...holder, unitId: over, mandate: null})
   }
   return [...found, ...(await findHoldersByOrder(db, sought, unit.provinceId))]
 }
@@ -106,7 +111,11 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
  * Finds the people who act in an office under an order but have no mandate record, which is created only for people
  * with an account.
  */
-async function findHoldersByOrder(db: Reader, {office, from, to}: OfficeHolderQuery, provinceId: string): Promise<OfficeHolder[]> {
+async function findHoldersByOrder(
+  db: Reader,
+  {office, from, to}: OfficeHolderQuery,
+  provinceId: string,
+): Promise<OfficeHolder[]> {
   const undone = db
     .selectFrom('personnelOrder')
     .select(sql<string>`coalesce(corrects_order_id, '')`.as('id'))

@@ -1,5 +1,5 @@
 // What officials ask of HR: certificates, and corrections of their files. Both tables say who asked, and who answered.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
+import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import {addDays} from '#thai'
 import {officialFileViewSubject} from './official/official.ts'
 import {correctionAnswerNoticeDays} from './owner/correction-request.ts'

@@ -4,18 +4,22 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
 import {formatDocumentNumber} from '#services/registers'
-import {createIndexedSource, selectLookupWords, type SearchRequest, type SearchSource} from '#services/search'
+import {createIndexedSource, type SearchRequest, type SearchSource, selectLookupWords} from '#services/search'
 import {bangkokDay, fullName, readTitle, splitTitle} from '#thai'
 import {certificatePrintPath} from './certificate/certificate.ts'
 import {commissionLetterPath} from './liaison/liaison.ts'
 import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
-import {bucketsForAll, officialListColumns, matchesCurrentOfficialText, batchSearchBuckets} from './official/search/index.ts'
-import {orderPath, formatOrderNumber} from './order/order.ts'
+import {
+  batchSearchBuckets,
+  bucketsForAll,
+  matchesCurrentOfficialText,
+  officialListColumns,
+} from './official/search/index.ts'
+import {formatOrderNumber, orderPath} from './order/order.ts'
 import {positionPath} from './position/position.ts'
 import {findSimilarlyNamedOfficials} from './similar-names.store.ts'
 import {unitSearchSource} from './unit/unit-search.ts'
-
 
 /** Up to this many units, officials are searched directly instead of through the search buckets. */
 const maxUnitsForDirectSearch = 3
@@ -77,7 +81,10 @@ async function searchOfficials(db: Reader, ability: Ability, {after, limit, ...q
   const {units} = resolveOfficialScope(ability, 'read')
   if (units && units.length <= maxUnitsForDirectSearch) return query.where(readable).execute()
   const found = []
-  for (const lot of batchSearchBuckets(await bucketsForAll(db, selectLookupWords(words.map(stripHonorific))), {from, back: false})) {
+  for (const lot of batchSearchBuckets(await bucketsForAll(db, selectLookupWords(words.map(stripHonorific))), {
+    from,
+    back: false,
+  })) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
     found.push(...(await query.where(on).where(withoutIndex(readable)).execute()))
     if (found.length >= limit) break
@@ -100,7 +107,10 @@ const people: SearchSource = {
   may: (ability) => canSome(ability, 'read', 'Official'),
   find: async (db, ability, question) => (await searchOfficials(db, ability, question)).map(personHit),
   async findSimilar(db, ability, {words, limit}) {
-    const ids = (await findSimilarlyNamedOfficials(db, ability, withoutTitles(words).map(stripHonorific))).slice(0, limit)
+    const ids = (await findSimilarlyNamedOfficials(db, ability, withoutTitles(words).map(stripHonorific))).slice(
+      0,
+      limit,
+    )
     return ids.length === 0 ? [] : (await officialsInOrder(db).where('official.id', 'in', ids).execute()).map(personHit)
   },
 }

@@ -30,7 +30,11 @@ const allNames = cached(async (db) =>
 )
 
 /** The ids of the officials whom the reader may read, and whose names contain or resemble each of the words. */
-export async function findSimilarlyNamedOfficials(db: Reader, ability: Ability, words: readonly string[]): Promise<string[]> {
+export async function findSimilarlyNamedOfficials(
+  db: Reader,
+  ability: Ability,
+  words: readonly string[],
+): Promise<string[]> {
   if (words.every(({length}) => length < minLength)) return []
   const fits = (word: string, name: string) =>
     name.includes(word) || (word.length >= minLength && differsByOneLetter(word, name))

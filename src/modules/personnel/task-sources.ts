@@ -1,20 +1,20 @@
-import {anyAudience, anyOfficial, type TaskSource, defineTaskSource, whoCan} from '#services/tasks'
+import {anyAudience, anyOfficial, defineTaskSource, type TaskSource, whoCan} from '#services/tasks'
 import {initialImportTasks} from './first-steps.ts'
 import {handoverTasks} from './handover/handover.tasks.ts'
-import {externalEntryTasks, commissionLetterTasks} from './liaison/tasks.ts'
+import {commissionLetterTasks, externalEntryTasks} from './liaison/tasks.ts'
 import {lostRoleTasks} from './official/forthcoming/index.ts'
 import {probationTasks} from './probation/probation.tasks.ts'
 import {
   certificateRequestTasks,
-  expiringContractTasks,
-  unrecordedRetirementTasks,
-  leaveBalanceLink,
-  rejectedLeaveTasks,
-  pendingLeaveTasks,
-  orderNumberingTasks,
-  unreadHrAnswerTasks,
   correctionRequestTasks,
+  expiringContractTasks,
+  leaveBalanceLink,
+  orderNumberingTasks,
+  pendingLeaveTasks,
+  rejectedLeaveTasks,
   retirementCountTasks,
+  unreadHrAnswerTasks,
+  unrecordedRetirementTasks,
 } from './tasks.ts'
 
 export const taskSources: TaskSource[] = [
@@ -26,7 +26,10 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(whoCan('draft', 'Order'), probationTasks),
   defineTaskSource(whoCan('answer', 'CorrectionRequest'), correctionRequestTasks),
   defineTaskSource(whoCan('issue', 'Certificate'), certificateRequestTasks),
-  defineTaskSource(anyAudience(whoCan('decide', 'OfficialLeave'), whoCan('record', 'OfficialLeave')), pendingLeaveTasks),
+  defineTaskSource(
+    anyAudience(whoCan('decide', 'OfficialLeave'), whoCan('record', 'OfficialLeave')),
+    pendingLeaveTasks,
+  ),
   defineTaskSource(anyAudience(whoCan('draft', 'Order'), whoCan('edit', 'Comparison')), externalEntryTasks),
   defineTaskSource(anyOfficial, unreadHrAnswerTasks),
   defineTaskSource(whoCan('edit', 'CommissionLetter'), commissionLetterTasks),

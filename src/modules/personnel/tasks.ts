@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
 import {pluckIds} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {countTask, maxTaskItems, type ReadTasks, loadTaskItems} from '#services/tasks'
+import {countTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDueContracts} from './contract/contract.store.ts'
@@ -9,7 +9,7 @@ import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
 import {loadServiceTimelines} from './departure/departure.store.ts'
 import {findReachedRetirementDate} from './departure/departure.ts'
 import {listUnreadLeaveRejections} from './leave/leave.store.ts'
-import {officialLeavePath, leavePath, leavesPath} from './leave/leave.ts'
+import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
 import {hasLeavePermission, listLeaveAwaitingUser} from './leave/waiting.ts'
 import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
@@ -17,7 +17,7 @@ import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.t
 import {orderPath, ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
 import {countUnreadHrAnswers, waitingCertificates, waitingCorrections} from './requests.store.ts'
-import {retirementsPath, retirementDateRange} from './retirement/retirement-filter.ts'
+import {retirementDateRange, retirementsPath} from './retirement/retirement-filter.ts'
 import {countAllRetirements, listOverdueRetirements} from './retirement/retirements.store.ts'
 
 const infoCountTask = (key: string, count: number, href: string) =>
@@ -62,7 +62,10 @@ export const expiringContractTasks: ReadTasks = async ({db, clock}, {ability}) =
 
 export const correctionRequestTasks: ReadTasks = async ({db}, {ability}) => {
   const rows = await waitingCorrections(db, ability)
-  const items = rows.map((row) => ({about: literalMessage(fullName(row)), form: `${correctionRequestsPath}#request-${row.id}`}))
+  const items = rows.map((row) => ({
+    about: literalMessage(fullName(row)),
+    form: `${correctionRequestsPath}#request-${row.id}`,
+  }))
   return countTask('entry.waiting', rows.length, correctionRequestsPath, {kind: 'request', items})
 }
 
@@ -106,8 +109,10 @@ export const leaveBalanceLink: ReadTasks = async (_, {actor: {officialId}}) =>
     : [{label: {key: 'leave.task.balance'}, href: officialLeavePath(officialId), tone: 'neutral', kind: 'note'}]
 
 export const rejectedLeaveTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>
-  (officialId === null ? [] : await listUnreadLeaveRejections(db, officialId, clock.now())).map(({subjectId, type}) => ({
-    label: {key: type === 'personnel.leave.refused' ? 'leave.task.refused' : 'leave.task.cancellationRefused'},
-    about: {key: 'leave.many'},
-    href: leavePath(subjectId),
-  }))
+  (officialId === null ? [] : await listUnreadLeaveRejections(db, officialId, clock.now())).map(
+    ({subjectId, type}) => ({
+      label: {key: type === 'personnel.leave.refused' ? 'leave.task.refused' : 'leave.task.cancellationRefused'},
+      about: {key: 'leave.many'},
+      href: leavePath(subjectId),
+    }),
+  )

@@ -48,7 +48,9 @@ export const privacy: Module = {
     'privacy-report': withRecordCoverage(privacyRecords, privacyReport),
   },
   async issuedDocuments() {
-    const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import('./breach/breach.papers.ts')
+    const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(
+      './breach/breach.papers.ts'
+    )
     return [
       (await import('./request/request.paper.ts')).answerTemplate,
       breachNoticeTemplate,

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {requireDueDate, loadRuleDeadlines, findRootUnitId} from '#modules/compliance'
+import {findRootUnitId, loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import type {Day} from '#thai'
 import {isStopProcessingKind} from './request/request.ts'
 
@@ -11,7 +11,8 @@ const breachParameters = {
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const loadBreachTimeLimits = async (deps: Deps, db: Reader) => (await loadRuleDeadlines(deps, db, {}, breachParameters)).number
+export const loadBreachTimeLimits = async (deps: Deps, db: Reader) =>
+  (await loadRuleDeadlines(deps, db, {}, breachParameters)).number
 
 /** Returns a function that calculates the due date for answering a data subject request. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day, kind?: string) => Day> {
@@ -19,7 +20,8 @@ export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedO
     answer: 'data-protection/access-in-30-days',
     stop: 'data-protection/erasure-or-objection-answered',
   })
-  return (receivedOn, kind = 'correct') => requireDueDate(dueOn(isStopProcessingKind(kind) ? 'stop' : 'answer', {receivedOn}))
+  return (receivedOn, kind = 'correct') =>
+    requireDueDate(dueOn(isStopProcessingKind(kind) ? 'stop' : 'answer', {receivedOn}))
 }
 
 /**

@@ -3,7 +3,7 @@
 import type {LivePage} from '#services/live-pages'
 import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
 import {selectProcessingActivities} from './activity/activity.store.ts'
-import {listProcessingActivities, buildProcessingRecordBlocks} from './activity/activity.ts'
+import {buildProcessingRecordBlocks, listProcessingActivities} from './activity/activity.ts'
 import {answerDeadline} from './law.ts'
 import {listFileCorrectionsBetween} from './request/request.store.ts'
 import {requestKinds} from './request/request.ts'

@@ -9,7 +9,7 @@ import {
   toDocumentView,
   type Wording,
 } from '#services/documents'
-import {type LivePageBlock, blocksModel} from '#services/live-pages'
+import {blocksModel, type LivePageBlock} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
 export const privacyDocumentView = 'privacy/paper'

@@ -19,4 +19,10 @@ type Card = {
 /** Builds a card for the overview page. Returns null if the caller may not see the card's records. */
 export type PrivacyCardBuilder = (deps: Deps, caller: Caller, lang: Lang) => Promise<Card | null>
 
-export type PrivacyRecordColumns = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+export type PrivacyRecordColumns = {
+  id: string
+  unitId: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}

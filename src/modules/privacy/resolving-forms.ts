@@ -3,13 +3,13 @@ import {can, hasRole} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {breachById} from './breach/breach.store.ts'
 import {
+  type BreachStepName,
   type BreachTable,
   breachPath,
   isSentInTime,
-  noticeCompletedOn,
   listPendingBreachNotices,
   listUnwrittenNoticeParts,
-  type BreachStepName,
+  noticeCompletedOn,
 } from './breach/breach.ts'
 import {requestById} from './request/request.store.ts'
 import {requestPath, requestSubject} from './request/request.ts'

@@ -1,10 +1,10 @@
 // Supplies the facts about data subject requests and data breaches that the compliance rules check.
 
-import {anyTable, type RecordBatch, can, type Reader, type RowOf, readBatch} from '#core'
-import type {RuleSubject, Subject, RuleTerm} from '#core/rules'
-import {shortIdCode, hourMs} from '#lib'
+import {anyTable, can, type Reader, type RecordBatch, type RowOf, readBatch} from '#core'
+import type {RuleSubject, RuleTerm, Subject} from '#core/rules'
+import {hourMs, shortIdCode} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachSubject, hoursLater, noticeCompletedOn, noticeParts, listMissingNoticeParts} from './breach/breach.ts'
+import {breachSubject, hoursLater, listMissingNoticeParts, noticeCompletedOn, noticeParts} from './breach/breach.ts'
 import {isStopProcessingKind, requestSubject} from './request/request.ts'
 import {breachResolvingForm, requestResolvingForm} from './resolving-forms.ts'
 

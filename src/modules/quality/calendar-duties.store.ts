@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
-import {singleActSubject, defineCalendarDuty, factsSincePreviousAct} from '#modules/compliance'
-import {assessmentsPath, toAssessmentReportAct, selfAssessmentKind} from './assessment/assessment.ts'
+import {defineCalendarDuty, factsSincePreviousAct, singleActSubject} from '#modules/compliance'
+import {assessmentsPath, selfAssessmentKind, toAssessmentReportAct} from './assessment/assessment.ts'
 import {qualityReportForm, selfAssessmentForm} from './resolving-forms.ts'
 
 const assessments = (db: Reader, unitId: string) =>

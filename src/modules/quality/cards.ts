@@ -1,6 +1,6 @@
 import type {Module, Translate} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
-import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
+import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
 import {daysBetween, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildGaugeChart, buildTimelineChart} from '#web/charts'
@@ -27,7 +27,11 @@ export const overview: NonNullable<Module['overview']> = async (deps, reader, ca
   return [{...shown, note: shown.note ?? note}]
 }
 
-export function cycleCard({from, dueOn}: AssessmentCycle, rows: readonly QualityAssessmentTable[], reader: PageReader): OverviewCard {
+export function cycleCard(
+  {from, dueOn}: AssessmentCycle,
+  rows: readonly QualityAssessmentTable[],
+  reader: PageReader,
+): OverviewCard {
   const {today, lang, t} = reader
   const heading = {id: 'cycle', title: t('overview.cycle.title'), href: assessmentsPath}
   if (from === null || dueOn === null) return unrecordedCard(heading, t('cycle.unknown'), t)
@@ -37,7 +41,9 @@ export function cycleCard({from, dueOn}: AssessmentCycle, rows: readonly Quality
     due: {day: dueOn, label: t('overview.cycle.due')},
   }
   const done = rows.flatMap((row) =>
-    row.completedOn !== null && row.completedOn > from ? [{day: row.completedOn, label: assessmentKindLabel(row, lang, t)}] : [],
+    row.completedOn !== null && row.completedOn > from
+      ? [{day: row.completedOn, label: assessmentKindLabel(row, lang, t)}]
+      : [],
   )
   return buildOverviewCard({
     ...heading,

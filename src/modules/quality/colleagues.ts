@@ -2,7 +2,7 @@
 
 import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
-import {loadAuditorBatch, listAuditUnitSigners} from '#modules/audit'
+import {listAuditUnitSigners, loadAuditorBatch} from '#modules/audit'
 import {assertOfficialStays} from '#modules/personnel'
 import type {Day} from '#thai'
 import {fullName} from '#thai'
@@ -22,7 +22,12 @@ export async function listColleagues(db: Reader, unitId: string): Promise<Collea
  * Validates that an official can own a task, and returns the official's name. `dueOn` is null for a completed task.
  * @throws Refusal invalid at `ownerId`: the official is not in the unit, or leaves before the due date
  */
-export async function requireTaskOwnerName(tx: Tx, unitId: string, officialId: string, dueOn: Day | null): Promise<string> {
+export async function requireTaskOwnerName(
+  tx: Tx,
+  unitId: string,
+  officialId: string,
+  dueOn: Day | null,
+): Promise<string> {
   const owner = (await listColleagues(tx.db, unitId)).find(({id}) => id === officialId)
   if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
   if (dueOn) await assertOfficialStays(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)

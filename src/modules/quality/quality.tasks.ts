@@ -63,7 +63,10 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     ),
     ...countTask('quality.tile.late', late.count, improvementsPath, {
       dueOn: late.dueOn,
-      ...singleTaskItem(late.count, {about: literalMessage(late.remedy), form: `${improvementPath(late.id)}/follow-ups/new`}),
+      ...singleTaskItem(late.count, {
+        about: literalMessage(late.remedy),
+        form: `${improvementPath(late.id)}/follow-ups/new`,
+      }),
     }),
   ]
 }

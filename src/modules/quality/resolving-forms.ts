@@ -1,25 +1,25 @@
 // Finds the forms that resolve the compliance results of quality assessments. A form returned as a plain path is meant
 // for the head of the audit unit.
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'
 import {findRequestForm, findSignatureCorrection} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
+  acceptsReceivedReport,
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
+  canAmendAssessment,
   externalAssessmentsPath,
+  hasUnitBeenHeard,
   isCompleted,
   isFromReceivedReport,
-  hasUnitBeenHeard,
   isPastPaperAssessment,
   isReportedOnPaper,
   isSelfAssessment,
-  canAmendAssessment,
   receivedReportPath,
   toAssessmentReportAct,
-  acceptsReceivedReport,
 } from './assessment/assessment.ts'
 import {assessorPath, assessorsPath, assessorTeamPath} from './assessor/assessor.ts'
 import {readAssessorTeam} from './assessor/read-team.ts'
@@ -37,7 +37,9 @@ const datesPath = (id: string) => `${assessmentPath(id)}/dates`
  */
 function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
   if (acceptsReceivedReport(row)) return receivedReportPath(row.id)
-  return canAmendAssessment(row) && (isFromReceivedReport(row) || row.onPaper === 1) ? `${assessmentPath(row.id)}/revision` : null
+  return canAmendAssessment(row) && (isFromReceivedReport(row) || row.onPaper === 1)
+    ? `${assessmentPath(row.id)}/revision`
+    : null
 }
 
 /** Finds the next step towards a conclusion, or the form that corrects a completed assessment. */
@@ -100,7 +102,11 @@ export async function externalCycleForm(context: ResolvingFormContext): Promise<
 
 const teamFactNames = ['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia', 'asked']
 
-export async function externalAssessmentForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function externalAssessmentForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const row = (await readProgress(context)).find((each) => each.id === id)
   if (!row) return null
   if (teamFactNames.includes(fact)) return teamForm(row, context)
@@ -114,7 +120,9 @@ export async function externalAssessmentForm(id: string, fact: string, context: 
  */
 async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: ResolvingFormContext): Promise<ResolvingForm> {
   const path = assessorTeamPath(row.id)
-  const team = (await readAssessorTeam(db, row, clock.today())).filter(({part}) => isAssessmentAuthor(part, row.completedOn))
+  const team = (await readAssessorTeam(db, row, clock.today())).filter(({part}) =>
+    isAssessmentAuthor(part, row.completedOn),
+  )
   const unfit = team.find(({assessor, ties}) => listAssessorObstacles(row.kind, assessor, ties).length > 0)
   if (unfit?.part.declaredOn === null) return `${path}/${unfit.part.id}/declaration`
   if (isCompleted(row) || unfit?.part.endedOn) {

@@ -1,6 +1,6 @@
 import type {DefinePages} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
-import {assessmentWorkflowRoutes} from './assessment/assessment-course.routes.ts'
+import {assessmentWorkflowRoutes} from './assessment/assessment-workflow.routes.ts'
 import {practiceScoreRoutes} from './assessment/practice-score.routes.ts'
 import {receivedReportRoutes} from './assessment/received-report.routes.ts'
 import {assessorRoutes} from './assessor/assessor.routes.ts'

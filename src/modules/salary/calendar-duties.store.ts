@@ -1,8 +1,8 @@
 import type {Reader} from '#core'
 import type {ResolvingFormContext} from '#core/rules'
-import {singleActSubject, defineCalendarDuty} from '#modules/compliance'
+import {defineCalendarDuty, singleActSubject} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
-import {employeeStaffKind, civilServantStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
+import {civilServantStaffKind, employeeStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 import {orderingForm} from './rule-subject/resolving-forms.store.ts'
 
 /**

@@ -28,7 +28,8 @@ export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percen
  * Returns `percent` (in hundredths) of an amount. The result is rounded down, so that a budget never exceeds its
  * percentage.
  */
-export const percentOfAmount = (amount: number, percent: number): number => Math.floor((amount * percent) / hundredPercent)
+export const percentOfAmount = (amount: number, percent: number): number =>
+  Math.floor((amount * percent) / hundredPercent)
 
 export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)
 

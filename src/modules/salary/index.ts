@@ -3,7 +3,7 @@
 import {canSome, type Module} from '#core'
 import {defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {scheduleSalaryRecheck, recheckSalaryResults} from './amendment/amendment.actions.ts'
+import {recheckSalaryResults, scheduleSalaryRecheck} from './amendment/amendment.actions.ts'
 import {salarySourceSubjects} from './amendment/amendment.store.ts'
 import {syncAmendmentBudgets} from './amendment/budget.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'

@@ -1,7 +1,7 @@
 // Reads a salary round's legal parameters and eligibility conditions from the rules.
 import type {Deps, Reader} from '#core'
 import type {Evaluation, Facts, LawNumbers} from '#core/rules'
-import {loadRuleDeadlines, lawNumbers} from '#modules/compliance'
+import {lawNumbers, loadRuleDeadlines} from '#modules/compliance'
 import {isEmployeeRound, type RoundKey} from './round/round.ts'
 
 type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
@@ -22,7 +22,8 @@ const employeeParameters = {
   step: ruleParameter('employee-rise', 'stepBaht'),
 }
 
-export const salaryRuleParameters = (round: RoundKey) => (isEmployeeRound(round) ? employeeParameters : civilServantParameters)
+export const salaryRuleParameters = (round: RoundKey) =>
+  isEmployeeRound(round) ? employeeParameters : civilServantParameters
 
 /**
  * The legal parameters of a salary round. `budget` and `most` (the maximum increase) are in hundredths of a percent;

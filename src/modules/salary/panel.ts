@@ -3,7 +3,7 @@ import type {PanelLoader} from '#web'
 import {hundredthsText} from './increase.ts'
 import {listOfficialSalaryResults} from './line/line.store.ts'
 import {roundOfOrder} from './round/round.store.ts'
-import {salaryLinePath, roundName, roundPath} from './round/round.ts'
+import {roundName, roundPath, salaryLinePath} from './round/round.ts'
 
 /**
  * Adds a panel to a personnel file with the official's salary results, and to an order with the salary round that

@@ -42,7 +42,10 @@ export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]
   const toAmend = flagged.length > 0 ? [{label: {key: 'salaryLine.toAmend.task'}, about, href: amendmentsPath}] : []
   const ofRounds = underWay.map(async (round) => ({
     label: {key: `salaryRound.task.${round.publishedOn && round.sentToPayerOn ? 'settled' : round.state}`},
-    about: {key: `salaryRound.${isEmployeeRound(round) ? 'nameOfEmployees' : 'name'}`, values: {day: round.effectiveOn}},
+    about: {
+      key: `salaryRound.${isEmployeeRound(round) ? 'nameOfEmployees' : 'name'}`,
+      values: {day: round.effectiveOn},
+    },
     href: roundPath(round.id),
     ...(await nextForm(db, ability, round)),
   }))

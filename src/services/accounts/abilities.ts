@@ -1,6 +1,6 @@
 import type {DefineAbilities, Role} from '#core'
 import {initialOverseerRoles, overseerRoles} from '#services/alerts'
-import {isSingleRecordRole, provincialHrRoles, privilegedRoles, signerOfficeRoles} from './role-grant.ts'
+import {isSingleRecordRole, privilegedRoles, provincialHrRoles, signerOfficeRoles} from './role-grant/role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -34,7 +34,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('make', 'Invitation')
     allow(['read', 'change'], 'Setting')
   }
-  if (has(...provincialHrRoles)) allow('make', 'Invitation', {unitId: {$in: units(...provincialHrRoles)}, isPlain: true})
+  if (has(...provincialHrRoles))
+    allow('make', 'Invitation', {unitId: {$in: units(...provincialHrRoles)}, isPlain: true})
   // A head can see which vacated roles in their office have no successor.
   if (has(...heads)) allow('replace', 'RoleGrant', {scopeId: {$in: units(...heads)}})
   if (!me) return
@@ -57,7 +58,9 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     actor.grants.some((grant) => grant.role === role && grant.scopeKind === 'everywhere')
       ? {}
       : {scopeId: {$in: units(role)}}
-  const confirmable = isOverseer ? [{role: {$in: privilegedRoles}}] : peerRoles.map((role) => ({role, ...scopeOf(role)}))
+  const confirmable = isOverseer
+    ? [{role: {$in: privilegedRoles}}]
+    : peerRoles.map((role) => ({role, ...scopeOf(role)}))
   for (const grants of confirmable) {
     allow('read', 'RoleGrant', {...grants, accountId: {$ne: me}})
     allow('confirm', 'RoleGrant', {...grants, ...byAnother})

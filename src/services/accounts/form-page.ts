@@ -3,10 +3,11 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Crumb, type Ctx, type FormState, pageHead, type ShownForm} from '#web'
-import {validateNewPassword} from './new-password.ts'
+import {validateNewPassword} from './password/new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
-export const addLanguageToPath = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
+export const addLanguageToPath = (ctx: Ctx, path: string): string =>
+  ctx.state.lang === 'en' ? `${path}?lang=en` : path
 
 /** Returns the text submitted in a form field, or an empty string. */
 export const readSubmittedText = (ctx: Ctx, name: string): string => {
@@ -19,7 +20,10 @@ export const readSubmittedText = (ctx: Ctx, name: string): string => {
  * one of the two is too short.
  */
 export const validateSubmittedPassword = (ctx: Ctx, accountName: string): Problem[] =>
-  validateNewPassword({password: readSubmittedText(ctx, 'password'), passwordAgain: readSubmittedText(ctx, 'passwordAgain')}, accountName)
+  validateNewPassword(
+    {password: readSubmittedText(ctx, 'password'), passwordAgain: readSubmittedText(ctx, 'passwordAgain')},
+    accountName,
+  )
 
 /**
  * Builds the notice above a form that explains why its submission was rejected. Returns null if it was not rejected.

@@ -3,96 +3,106 @@
 import {canSome, hasRole, type Module} from '#core'
 import {defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {accountLinkRoutes} from './account-link.routes.ts'
-import {confirmationTasks} from './confirmation.tasks.ts'
-import {demoRoutes} from './demo.routes.ts'
-import {purgeExpiredSessionData} from './forget.ts'
+import {demoRoutes} from './demo/demo.routes.ts'
 import {invitationsPath} from './invitation/invitation.ts'
-import {renameOutdatedAccounts, syncAccountNames} from './name-from-file.ts'
+import {accountLinkRoutes} from './link/account-link.routes.ts'
+import {renameOutdatedAccounts, syncAccountNames} from './official/name-sync.ts'
+import {unlinkedHrAccountTasks} from './official/unlinked-hr-account.tasks.ts'
 import {records} from './records.ts'
-import {confirmingRoles} from './role-grant.ts'
-import {setupRedirectMiddleware, setupRoutes} from './setup.routes.ts'
-import {signInRoutes} from './sign-in.routes.ts'
-import {duplicateHolderTasks} from './two-holders.ts'
-import {vacantRolePanels, vacantRoleTasks} from './undone.ts'
-import {unlinkedHrAccountTasks} from './untied.tasks.ts'
+import {confirmingRoles} from './role-grant/role-grant.ts'
+import {duplicateHolderTasks} from './role-grant/two-holders.ts'
+import {vacantRolePanels, vacantRoleTasks} from './role-grant/vacant-roles.ts'
+import {confirmationTasks} from './second-person/confirmation.tasks.ts'
+import {purgeExpiredSessionData} from './session/cleanup.ts'
+import {setupRedirectMiddleware, setupRoutes} from './setup/setup.routes.ts'
+import {signInRoutes} from './sign-in/sign-in.routes.ts'
 
-export {createAccount, buildOfficialLinkAlert} from './account.actions.ts'
-export {newAccountFields} from './account.fields.ts'
+export {accountsWithFirstFactor, accountsWithResetAccess} from './account/access-reset.ts'
+export {buildOfficialLinkAlert, createAccount} from './account/account.actions.ts'
+export {newAccountFields} from './account/account.fields.ts'
 export {
   accountById,
-  findOpenAccountId,
   accountNames,
+  findOpenAccountId,
   hasAnyAccount,
+  hasOtherRoleHolder,
   invalidateAbility,
   officialsWithAccount,
-  hasOtherRoleHolder,
-} from './account.store.ts'
+} from './account/account.store.ts'
 export {
-  findHistoricalActor,
-  loadActorByUsername,
-  findAccountActor,
   buildAccountActor,
   cachedCaller,
-  maxCachedCallers,
+  findAccountActor,
+  findHistoricalActor,
   invalidateAllAbilities,
-} from './account-actor.ts'
-export {createPasswordLink} from './account-link.actions.ts'
-export {publicUrl} from './account-link.page.ts'
-export {type OfficialNameMatch, splitNameAndPositionNumber, officialIndex, findOfficialsByName} from './called.store.ts'
-export {hasDeparted, excludeDepartedOfficials} from './departed.ts'
-export {purgeExpiredSessionData} from './forget.ts'
+  loadActorByUsername,
+  maxCachedCallers,
+} from './account/account-actor.ts'
+export {requireSignedInAccount} from './account/own-account.routes.ts'
 export {addLanguageToPath, buildPublicFormView, buildRefusalNotice} from './form-page.ts'
-export {accountsWithFirstFactor, accountsWithResetAccess} from './hands.ts'
-export {parseMandateAgencies, listMandateStartDates, parseMandateMatters, listMandateHolderIds} from './mandate.store.ts'
-export type {MandateTable} from './mandate.tables.ts'
+export {createPasswordLink} from './link/account-link.actions.ts'
+export {publicUrl} from './link/account-link.page.ts'
+export {
+  listMandateHolderIds,
+  listMandateStartDates,
+  parseMandateAgencies,
+  parseMandateMatters,
+} from './mandate/mandate.store.ts'
+export type {MandateTable} from './mandate/mandate.tables.ts'
 export {mfa, resetFactor} from './mfa/index.ts'
 export {isSecondFactorRequired, lacksRequiredFactor} from './mfa/mfa.store.ts'
-export {reauthenticationPath, requireRecentAuthentication, loadMfaContext} from './mfa/visit.ts'
-export {requireSignedInAccount} from './own-account.routes.ts'
-export {listOpenUnitNames} from './person.store.ts'
+export {loadMfaContext, reauthenticationPath, requireRecentAuthentication} from './mfa/mfa-context.ts'
+export {excludeDepartedOfficials, hasDeparted} from './official/departed.ts'
+export {
+  findOfficialsByName,
+  type OfficialNameMatch,
+  officialIndex,
+  splitNameAndPositionNumber,
+} from './official/name-search.store.ts'
+export {listOpenUnitNames} from './official/person.store.ts'
 export {
   confirmGrant,
-  endGrantsOverRecord,
-  revokeGrantsForEndedDuty,
-  grantRoleOverRecord,
-  grantRole,
-  type EndedDuty,
   correctGrantEndDate,
+  type EndedDuty,
+  endGrantsOverRecord,
+  grantRole,
+  grantRoleOverRecord,
   restoreRevokedGrant,
+  revokeGrantsForEndedDuty,
   secureAccountBeforeRestore,
-} from './role-grant.actions.ts'
-export {buildGrantRows} from './role-grant.page.ts'
+} from './role-grant/role-grant.actions.ts'
+export {buildGrantRows} from './role-grant/role-grant.page.ts'
 export {
   allGrantsInForce,
-  selectGrantsConfirmedByOrder,
-  listGrantsHeldOn,
-  grantsToConfirm,
-  selectRoleHolders,
-  listRoleHolderIds,
-  roleStartDays,
-  loadRolesEverGranted,
   findVisibleGrant,
-} from './role-grant.store.ts'
+  grantsToConfirm,
+  listGrantsHeldOn,
+  listRoleHolderIds,
+  loadRolesEverGranted,
+  roleStartDays,
+  selectGrantsConfirmedByOrder,
+  selectRoleHolders,
+} from './role-grant/role-grant.store.ts'
 export {
   confirmingRoles,
+  getRoleScopeKind,
   isSingleRecordRole,
   protectedRoles,
-  toRoleMessages,
-  getRoleScopeKind,
   signerOfficeRoles,
+  toRoleMessages,
   wasAccountOpenOn,
-} from './role-grant.ts'
-export {overseerAccounts, selectUnexpiredMandates} from './second-person.store.ts'
-export {buildAccountAlert} from './second-person.ts'
-export {endAccountSessions, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
-export {confirmSetupCode, firstRunCode} from './setup.actions.ts'
-export {recordSignIn} from './sign-in.actions.ts'
+} from './role-grant/role-grant.ts'
+export {checkSignaturesAfterEndDate} from './role-grant/signed-after.store.ts'
+export {listDuplicateHolderWarnings} from './role-grant/two-holders.ts'
+export {listUnitsInRoleScope} from './role-grant/unit-reach.store.ts'
+export {overseerAccounts, selectUnexpiredMandates} from './second-person/second-person.store.ts'
+export {buildAccountAlert} from './second-person/second-person.ts'
+export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
+export {purgeExpiredSessionData} from './session/cleanup.ts'
+export {endAccountSessions, recentlySeenAccounts, wasSeenRecently} from './session/session.store.ts'
+export {confirmSetupCode, firstRunCode} from './setup/setup.actions.ts'
+export {recordSignIn} from './sign-in/sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
-export {checkSignaturesAfterEndDate} from './signed-after.store.ts'
-export {listDuplicateHolderWarnings} from './two-holders.ts'
-export {listUnitsInRoleScope} from './unit-reach.store.ts'
-export {createAbilityBuilder, authenticate, sessionCookie, requireSignIn} from './who.ts'
 
 export const accounts: Module = {
   name: 'identity',
@@ -138,7 +148,7 @@ export const accounts: Module = {
     {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: duplicateHolderTasks},
     defineTaskSource(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), unlinkedHrAccountTasks),
   ],
-  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
+  responsibilities: async () => (await import('./role-grant/responsibilities.ts')).responsibilities,
   panels: vacantRolePanels,
   listeners: [{hears: ['Official'], listen: syncAccountNames}],
   jobs: {'identity.forget': (deps) => purgeExpiredSessionData(deps), 'identity.update-names': renameOutdatedAccounts},

@@ -1,8 +1,8 @@
 // The record types of the accounts service. A user who may read an account or role grant may also read its audit
 // events.
 import {canSome, type RecordKind} from '#core'
-import {accountNames, visibleAccountIds} from './account.store.ts'
-import {loadGranteeNames, visibleGrantIds} from './role-grant.store.ts'
+import {accountNames, visibleAccountIds} from './account/account.store.ts'
+import {loadGranteeNames, visibleGrantIds} from './role-grant/role-grant.store.ts'
 
 const account: RecordKind = {
   label: 'identity.account.one',

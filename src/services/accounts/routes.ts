@@ -1,11 +1,11 @@
 import type {DefinePages} from '#web'
-import {accountRoutes} from './account.routes.ts'
-import {confirmationRoutes} from './confirmation.routes.ts'
+import {accountRoutes} from './account/account.routes.ts'
+import {newAccountRoutes} from './account/new-account.routes.ts'
+import {ownAccountRoutes} from './account/own-account.routes.ts'
 import {invitationRoutes} from './invitation/invitation.routes.ts'
-import {newAccountRoutes} from './new-account.routes.ts'
-import {ownAccountRoutes} from './own-account.routes.ts'
-import {roleGrantRoutes} from './role-grant.routes.ts'
-import {sessionRoutes} from './session.routes.ts'
+import {roleGrantRoutes} from './role-grant/role-grant.routes.ts'
+import {confirmationRoutes} from './second-person/confirmation.routes.ts'
+import {sessionRoutes} from './session/session.routes.ts'
 
 /** All pages of this service, in the order in which paths are matched. */
 export const routes: DefinePages = (router, deps) => {

@@ -1,4 +1,4 @@
-import {formatTrailActor, type Deps, recordKinds, translator} from '#core'
+import {type Deps, formatTrailActor, recordKinds, translator} from '#core'
 import {readJson} from '#lib'
 import {type DisclosedRow, loadDisclosedNames} from '#services/history'
 import {formatDay, type Lang} from '#thai'

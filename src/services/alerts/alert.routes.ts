@@ -1,23 +1,23 @@
 import {canSome, type Deps, withEvents} from '#core'
-import {forbidden, pluckIds, notFound} from '#lib'
+import {forbidden, notFound, pluckIds} from '#lib'
 import {
   type Ctx,
-  validateRowSelection,
   type DefinePages,
   formGroup,
   pageHead,
   parseQueryParams,
   readPageOffset,
-  type ShownForm,
   requireSelectedRows,
+  type ShownForm,
   tickFields,
   tickPage,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
   translatorFor,
+  validateRowSelection,
 } from '#web'
 import {alertColumnHeadings, alertRows} from './alert.page.ts'
-import {alertsToAcknowledge, readableAlerts, canReadAlerts} from './alert.store.ts'
+import {alertsToAcknowledge, canReadAlerts, readableAlerts} from './alert.store.ts'
 import {alertsPath} from './alert.ts'
 
 const alerts = withEvents('alert', {subject: 'Alert', event: 'alerts.alert', own: []})
@@ -61,7 +61,10 @@ export const alertRoutes: DefinePages = (router, deps) => {
     model: (_, shown, ctx) => alertsPage(ctx, deps, shown),
     check: validateRowSelection,
     async run(tx, _, input) {
-      const ticked = requireSelectedRows(await alertsToAcknowledge({...deps, db: tx.db}, tx.caller), toRowSelection(input))
+      const ticked = requireSelectedRows(
+        await alertsToAcknowledge({...deps, db: tx.db}, tx.caller),
+        toRowSelection(input),
+      )
       const acknowledged = {acknowledgedOn: tx.today, acknowledgedByName: tx.actor.name}
       for (const alert of ticked) await alerts.change(tx, alert, acknowledged, 'acknowledged')
     },

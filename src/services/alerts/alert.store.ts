@@ -10,7 +10,7 @@ import {
   type Reader,
   visible,
 } from '#core'
-import {trustedInstantAfterLeap, newId} from '#lib'
+import {newId, trustedInstantAfterLeap} from '#lib'
 import {applyDisclosureRules} from '#services/history'
 import {type AlertTable, initialOverseerRoles} from './alert.ts'
 
@@ -98,7 +98,9 @@ export const isTrustedVerifier = async (db: Reader, actor: Actor): Promise<boole
 export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {
   const {accountId} = actor
   if (!(await isTrustedVerifier(deps.db, actor))) return []
-  const rows = await selectPermittedAlerts(deps.db, ability, 'acknowledge').where('acknowledgedOn', 'is', null).execute()
+  const rows = await selectPermittedAlerts(deps.db, ability, 'acknowledge')
+    .where('acknowledgedOn', 'is', null)
+    .execute()
   const ofOthers = rows.filter(({causedBy, concerns}) => causedBy !== accountId && concerns !== accountId)
   return applyDisclosureRules(deps, ability, ofOthers)
 }

@@ -2,12 +2,12 @@
 // uninvolved officer acknowledges it.
 import {canSome, type Module} from '#core'
 import {anyAudience, type ReadTasks, whoCan} from '#services/tasks'
-import {readableAlerts, canReadAlerts, storeAlerts} from './alert.store.ts'
+import {canReadAlerts, readableAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertRows} from './alert.page.ts'
-export {hasUncheckedRole, isTrustedVerifier, readableAlerts, listAccountsWithUncheckedRole} from './alert.store.ts'
-export {initialOverseerRoles, overseerRoles, formatAlertValue} from './alert.ts'
+export {hasUncheckedRole, isTrustedVerifier, listAccountsWithUncheckedRole, readableAlerts} from './alert.store.ts'
+export {formatAlertValue, initialOverseerRoles, overseerRoles} from './alert.ts'
 
 const alertTasks: ReadTasks = async (deps, {ability, actor}) => {
   const acknowledges = canSome(ability, 'acknowledge', 'Alert')

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
-import {type Ctx, readCookie, type Middleware} from '#web'
-import {authenticateToken} from './admit.ts'
+import {type Ctx, type Middleware, readCookie} from '#web'
+import {authenticateToken} from './authenticate-token.ts'
 import {tokenPrefix} from './token.ts'
 
 /**

@@ -2,10 +2,18 @@
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
 import {type RefusalKind, refusalHttpStatus} from '#lib'
-import {type FormRoute, findFormByAction, listPortals, buildPublicRouter, type Router, loadPortalRoutes, loadModuleRoutes} from '#web'
-import type {ApiListDescription} from './programs.ts'
-import {findRequiredTokenArea, openApiPath, isRouteOpenToTokens} from './reach.ts'
+import {
+  buildPublicRouter,
+  type FormRoute,
+  findFormByAction,
+  listPortals,
+  loadModuleRoutes,
+  loadPortalRoutes,
+  type Router,
+} from '#web'
+import type {ApiListDescription} from './module-api.ts'
 import * as shapes from './shapes.ts'
+import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
 
 const apiIntroduction = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
 A change is a POST of the fields of its form, and is answered with the page it leads to.
@@ -64,7 +72,10 @@ export async function allRoutes(deps: Deps): Promise<Route[]> {
     buildPublicRouter(deps),
     ...(await Promise.all(listPortals(deps).map((portal) => loadPortalRoutes(portal, deps)))),
   ]
-  return [...open.flatMap((router) => listRouterRoutes(router, true)), ...listRouterRoutes(await loadModuleRoutes(deps), false)]
+  return [
+    ...open.flatMap((router) => listRouterRoutes(router, true)),
+    ...listRouterRoutes(await loadModuleRoutes(deps), false),
+  ]
 }
 
 export async function buildOpenApiDocument(deps: Deps) {

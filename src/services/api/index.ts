@@ -2,15 +2,14 @@
 
 import type {Module} from '#core'
 import {once} from '#lib'
-import {countTask, allUsersAudience, type ReadTasks} from '#services/tasks'
-import {openApiPath} from './reach.ts'
-import {revokeTokensOnAccessChange, revokeTokensLackingFactor} from './token.actions.ts'
+import {allUsersAudience, countTask, type ReadTasks} from '#services/tasks'
+import {revokeTokensLackingFactor, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
+import {openApiPath} from './token-access.ts'
 
 export {bearerTokenMiddleware} from './bearer.ts'
-export type {ApiListDescription} from './programs.ts'
-export {listTokenAreas} from './reach.ts'
+export type {ApiListDescription} from './module-api.ts'
 export {
   arrangementQuery,
   badge,
@@ -21,13 +20,14 @@ export {
   maybeText,
   opaqueObject,
   opaqueObjects,
-  text,
   pickListFields,
+  text,
   year,
 } from './shapes.ts'
 export {createApiToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
 export {defaultTokenExpiryDate} from './token.ts'
+export {listTokenAreas} from './token-access.ts'
 
 const tokenTasks: ReadTasks = async ({db}, {actor}) =>
   countTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
@@ -35,7 +35,9 @@ const tokenTasks: ReadTasks = async ({db}, {actor}) =>
 export const api: Module = {
   name: 'api',
   publicRoutes(router, deps) {
-    const description = once(async () => JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps)))
+    const description = once(async () =>
+      JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps)),
+    )
     router.get(openApiPath, async (ctx) => {
       ctx.body = await description()
       ctx.type = 'json'

@@ -1,7 +1,7 @@
 // The Zod schemas that many API responses share.
 import {z} from 'zod'
 import {idPattern, refusalHttpStatus} from '#lib'
-import type {ApiListDescription} from './programs.ts'
+import type {ApiListDescription} from './module-api.ts'
 
 export const text = z.string()
 export const maybeText = text.nullable()
@@ -77,7 +77,9 @@ const listFields = {
   tabs: opaqueObjects.describe('The tabs above the list.'),
   export: opaqueObject.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
   arrangement: opaqueObject.describe('The links that sort and count the list.'),
-  counts: opaqueObject.nullable().describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
+  counts: opaqueObject
+    .nullable()
+    .describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
   add: linkTo('the form for a new record'),
 }
 
@@ -97,5 +99,7 @@ export const list = ({item, page}: ApiListDescription) =>
     next: href.nullable().describe('The path and query of the next page; null on the last.'),
     ...page,
     crumbs: opaqueObjects.describe('The pages above this one, and itself.'),
-    empty: opaqueObject.nullable().describe('What the page says if it has no items. It may be set although there are some.'),
+    empty: opaqueObject
+      .nullable()
+      .describe('What the page says if it has no items. It may be set although there are some.'),
   })

@@ -9,8 +9,8 @@ import {
 } from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import type {TokenInput} from './token.fields.ts'
-import {listActiveTokens, listActiveTokenOwners} from './token.store.ts'
-import {maxTokensPerAccount, tokenPrefix, apiTokens, tokensPath} from './token.ts'
+import {listActiveTokenOwners, listActiveTokens} from './token.store.ts'
+import {apiTokens, maxTokensPerAccount, tokenPrefix, tokensPath} from './token.ts'
 
 /** A newly created API token. `secret` is shown once and never stored. */
 type CreatedToken = {id: string; secret: string}
@@ -23,7 +23,8 @@ type CreatedToken = {id: string; secret: string}
 export async function createApiToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<CreatedToken> {
   const owner = orNotFound(await accountById(tx.db, accountId))
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
-  if ((await listActiveTokens(tx.db, accountId, tx.today)).length >= maxTokensPerAccount) throw conflict('token.tooMany')
+  if ((await listActiveTokens(tx.db, accountId, tx.today)).length >= maxTokensPerAccount)
+    throw conflict('token.tooMany')
   if (await lacksRequiredFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
   const secret = tokenPrefix + newToken()
   const id = await apiTokens.add(
@@ -72,7 +73,8 @@ async function revokeAccountTokens(tx: Tx, accountId: string, verb: 'ended' | 'e
 export async function revokeTokensOnAccessChange(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   for (const accountId of accountsWithResetAccess(events)) await revokeAccountTokens(tx, accountId, 'ended')
   for (const accountId of accountsWithFirstFactor(events))
-    if (await isSecondFactorRequired(tx.db, accountId, tx.today)) await revokeAccountTokens(tx, accountId, 'ended-for-factor')
+    if (await isSecondFactorRequired(tx.db, accountId, tx.today))
+      await revokeAccountTokens(tx, accountId, 'ended-for-factor')
 }
 
 /**
@@ -81,5 +83,6 @@ export async function revokeTokensOnAccessChange(tx: Tx, events: readonly Record
  */
 export async function revokeTokensLackingFactor(tx: Tx): Promise<void> {
   for (const {accountId} of await listActiveTokenOwners(tx.db, tx.today))
-    if (await lacksRequiredFactor(tx.db, accountId, tx.today)) await revokeAccountTokens(tx, accountId, 'ended-for-factor')
+    if (await lacksRequiredFactor(tx.db, accountId, tx.today))
+      await revokeAccountTokens(tx, accountId, 'ended-for-factor')
 }

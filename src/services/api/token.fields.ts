@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {addYears, type Day} from '#thai'
 import {field, type Input} from '#web'
 import {choices, thaiDate} from '#web/fields'
-import {tokenAccessLevels, maxTokenNameLength} from './token.ts'
+import {maxTokenNameLength, tokenAccessLevels} from './token.ts'
 
 export const tokenFields = (areas: readonly string[], today: Day) => ({
   name: field.text(maxTokenNameLength, {help: true}),

@@ -1,14 +1,27 @@
-import {formatTrailActor, can, type Deps, type Translate, transact} from '#core'
+import {can, type Deps, formatTrailActor, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {accountNames, requireSignedInAccount, reauthenticationPath, requireRecentAuthentication, loadMfaContext} from '#services/accounts'
+import {
+  accountNames,
+  loadMfaContext,
+  reauthenticationPath,
+  requireRecentAuthentication,
+  requireSignedInAccount,
+} from '#services/accounts'
 import type {Day} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {curlExample, powerQueryExample} from './examples.ts'
-import {listTokenAreas, openApiPath} from './reach.ts'
 import {acknowledgeApiToken, createApiToken, revokeToken} from './token.actions.ts'
 import {tokenFields} from './token.fields.ts'
 import {listVisibleTokens} from './token.store.ts'
-import {allTokensPath, parseTokenAreas, type TokenTable, tokenState, tokensPath, defaultTokenExpiryDate} from './token.ts'
+import {
+  allTokensPath,
+  defaultTokenExpiryDate,
+  parseTokenAreas,
+  type TokenTable,
+  tokenState,
+  tokensPath,
+} from './token.ts'
+import {listTokenAreas, openApiPath} from './token-access.ts'
 
 const formPath = `${tokensPath}/new`
 
@@ -21,7 +34,11 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
     const visit = await loadMfaContext(ctx, deps)
     return visit.isFresh ? next() : ctx.redirect(reauthenticationPath(visit, formPath))
   })
-  const form = formGroup(router, deps, {messages: 'token', load: requireSignedInAccount, above: (_, t) => parentCrumbs(t)})
+  const form = formGroup(router, deps, {
+    messages: 'token',
+    load: requireSignedInAccount,
+    above: (_, t) => parentCrumbs(t),
+  })
   const fields = () => tokenFields(listTokenAreas(deps.modules), deps.clock.today())
   form('add', {
     path: formPath,

@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, type Deps, type Reader, createRowPrecheck} from '#core'
+import {type Ability, cachedQuery, createRowPrecheck, type Deps, type Reader} from '#core'
 import {hashToken} from '#lib'
 import type {Day} from '#thai'
 import {apiTokens} from './token.ts'
@@ -9,7 +9,8 @@ const selectActiveTokens = (db: Reader, today: Day) =>
 export const listActiveTokens = (db: Reader, accountId: string, today: Day) =>
   selectActiveTokens(db, today).selectAll().where('accountId', '=', accountId).execute()
 
-export const listActiveTokenOwners = (db: Reader, today: Day) => selectActiveTokens(db, today).select('accountId').distinct().execute()
+export const listActiveTokenOwners = (db: Reader, today: Day) =>
+  selectActiveTokens(db, today).select('accountId').distinct().execute()
 
 /**
  * Finds the token for a secret, together with its owner, provided that the token is valid today and the account is
@@ -54,7 +55,9 @@ const unacknowledgedTokens = cachedQuery((db: Reader, {accountId}: {accountId: s
   db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null),
 )
 
-const hasUnacknowledged = createRowPrecheck((db) => db.selectFrom('apiToken').select('accountId').where('knownAt', 'is', null))
+const hasUnacknowledged = createRowPrecheck((db) =>
+  db.selectFrom('apiToken').select('accountId').where('knownAt', 'is', null),
+)
 
 export const listUnacknowledgedTokens = async (db: Reader, accountId: string) =>
   (await hasUnacknowledged(db, {accountId})) ? unacknowledgedTokens(db, {accountId}) : []

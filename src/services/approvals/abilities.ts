@@ -1,4 +1,4 @@
-import {type DefineAbilities, type Office, approverOffices} from '#core'
+import {approverOffices, type DefineAbilities, type Office} from '#core'
 
 declare module '#core' {
   interface Permissions {

@@ -4,9 +4,9 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockVisibleDecision, requestsToAmend, updateDecision} from './decision.store.ts'
 import {loadApprovalKind, readSignedDifferences} from './decision.ts'
-import {findRequestSourceChanges, maxDifferences, findRequestTextDifferences} from './differences.ts'
+import {findRequestSourceChanges, findRequestTextDifferences, maxDifferences} from './differences.ts'
 import {maskRequestReason} from './remarks.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {isSecretRequest} from './secret-request.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -22,7 +22,12 @@ const withoutHeadings = (differences: string | null | undefined): string =>
  * this before the decision changes the record.
  * @throws Refusal conflict if the record is gone or the frozen text does not match its hash
  */
-export async function recordSignedDifferences(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
+export async function recordSignedDifferences(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  on = tx.today,
+): Promise<void> {
   const found = await findRequestTextDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
   found.unshift(...(await findRequestSourceChanges(deps, tx.db, decision, on)))

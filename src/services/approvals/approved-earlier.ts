@@ -3,18 +3,18 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
-import {archiveIssuedDocument, readSignatureLines, findRegistryNumber} from '#services/documents'
+import {archiveIssuedDocument, findRegistryNumber, readSignatureLines} from '#services/documents'
 import {assertActNotInFuture, type PaperFacts, paperFields, requiredScansField} from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import {field} from '#web'
 import {supersedeEarlierRequests} from './amendment.actions.ts'
-import {listRecordDecisions, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {loadApprovalKind, isIssuedState} from './decision.ts'
-import {listEligibleSigners} from './holders.ts'
-import {withNameAsOf, loadOfficeNames} from './office-names.ts'
-import type {RouteTemplate} from './paper.ts'
-import {closeDecision} from './settle.ts'
+import {closeDecision} from './apply-signature.ts'
+import type {RouteTemplate} from './approval-request.ts'
+import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {isIssuedState, loadApprovalKind} from './decision.ts'
+import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {listEligibleSigners} from './paper-signers.ts'
 import {signatureLines} from './signature.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -56,16 +56,28 @@ const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'ap
 type Step = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount'>
 
 /** Finds the signer among the holders of the office, by the present name or by the name on the day of the signature. */
-async function findSignerByName(tx: Tx, deps: Deps, {office, unitId, matter, amount}: Step, {doneOn, signer}: EarlierSignature) {
+async function findSignerByName(
+  tx: Tx,
+  deps: Deps,
+  {office, unitId, matter, amount}: Step,
+  {doneOn, signer}: EarlierSignature,
+) {
   const holders = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)
   const asThen = await Array.fromAsync(holders, (each) => withNameAsOf(deps, tx.db, each, doneOn))
   return [...holders, ...asThen].find(({name}) => mentionsName(signer, name))
 }
 
 /** Returns the id of the first approval route whose final step this signer was authorised to sign. */
-export async function findRouteForSigner(tx: Tx, deps: Deps, routes: RouteTemplate[], paper: Omit<Step, 'office'>, paperSignature: EarlierSignature) {
+export async function findRouteForSigner(
+  tx: Tx,
+  deps: Deps,
+  routes: RouteTemplate[],
+  paper: Omit<Step, 'office'>,
+  paperSignature: EarlierSignature,
+) {
   for (const {id, steps} of routes)
-    for (const {office} of steps.slice(-1)) if (await findSignerByName(tx, deps, {...paper, office}, paperSignature)) return id
+    for (const {office} of steps.slice(-1))
+      if (await findSignerByName(tx, deps, {...paper, office}, paperSignature)) return id
 }
 
 /**
@@ -74,8 +86,16 @@ export async function findRouteForSigner(tx: Tx, deps: Deps, routes: RouteTempla
  */
 async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paperSignature: EarlierSignature) {
   const {capacity = 'holder', mandate = null} = (await findSignerByName(tx, deps, step, paperSignature)) ?? {}
-  const lines = signatureLines(paperSignature.signer, step.office, mandate, await loadOfficeNames(deps, tx.db, step.unitId))
-  return {capacity, signature: paperSignature.signerPost && !mandate ? lines.toSpliced(1, 0, paperSignature.signerPost) : lines}
+  const lines = signatureLines(
+    paperSignature.signer,
+    step.office,
+    mandate,
+    await loadOfficeNames(deps, tx.db, step.unitId),
+  )
+  return {
+    capacity,
+    signature: paperSignature.signerPost && !mandate ? lines.toSpliced(1, 0, paperSignature.signerPost) : lines,
+  }
 }
 
 /**

@@ -2,31 +2,31 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {hasDeparted} from '#services/accounts'
 import type {Day} from '#thai'
-import {recordEarlierApproval, type EarlierApproval, findRouteForSigner} from './approved-earlier.ts'
+import {applySignature, closeDecision} from './apply-signature.ts'
+import type {ApprovalRouting} from './approval-request.ts'
+import {type EarlierApproval, findRouteForSigner, recordEarlierApproval} from './approved-earlier.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {
-  listRecordDecisions,
+  findOpenDecision,
   insertDecision,
   insertDecisionSteps,
+  listDecisionSteps,
+  listRecordDecisions,
   lockDecision,
   lockVisibleDecision,
-  findOpenDecision,
   saveDecisionReading,
-  listDecisionSteps,
   updateDecision,
 } from './decision.store.ts'
-import {loadApprovalKind, currentRound, currentStep, decisionPath, hashRequestContent} from './decision.ts'
+import {currentRound, currentStep, decisionPath, hashRequestContent, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
-import {findSigningAuthority} from './entitled.ts'
-import {listEligibleSigners} from './holders.ts'
 import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadProposerPostAndUnit} from './office-names.ts'
-import type {ApprovalRouting} from './paper.ts'
+import {listEligibleSigners} from './paper-signers.ts'
 import {assertProposableOn, resolveProposalDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
 import {buildApprovalRequest} from './request-wording.ts'
-import {closeDecision, applySignature} from './settle.ts'
 import {formatOfficePosition} from './signature.ts'
-import {buildDecisionEvent, hasSigner, advanceToNextStep, buildDecisionStep} from './steps.ts'
+import {findSigningAuthority} from './signing-authority.ts'
+import {advanceToNextStep, buildDecisionEvent, buildDecisionStep, hasSigner} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
@@ -64,7 +64,9 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
   if (!template) throw invalidField('route', 'form.choiceUnknown')
   const head = await loadDocumentHeadNames(deps, tx.db, drawn.unitId, pastDay)
   // The person who records an earlier approval need not have written its memorandum.
-  const cover = earlier ? {} : {...(await loadProposerPostAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
+  const cover = earlier
+    ? {}
+    : {...(await loadProposerPostAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
   const decision: DecisionTable = {
     id: newId(),
     matter,
@@ -96,7 +98,10 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
     return buildDecisionStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
   await insertDecisionSteps(tx.db, steps)
-  tx.record({...buildDecisionEvent('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
+  tx.record({
+    ...buildDecisionEvent('proposed', decision),
+    after: {title: decision.title, contentHash: decision.contentHash},
+  })
   if (earlier) await recordEarlierApproval(tx, deps, {decision, steps}, earlier)
   else {
     await assertDecidable(tx, deps, steps, proposedOn)
@@ -207,7 +212,12 @@ export async function markRequestRead(tx: Tx, decision: DecisionTable): Promise<
  * @returns the path to redirect to
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function replaceOutdatedRequest(tx: Tx, deps: Deps, id: string, state: 'open' | 'approved'): Promise<string> {
+export async function replaceOutdatedRequest(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  state: 'open' | 'approved',
+): Promise<string> {
   const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== state) throw conflict('decision.problem.movedOn')

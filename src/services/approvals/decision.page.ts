@@ -4,17 +4,24 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {DocumentNote} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {lineMessagePath} from '#services/notifications'
 import {bangkokDay, type Day, daysBetween} from '#thai'
-import {callout, type FormState, formModel, type Panel, pageHead, buildFormWidgets} from '#web'
+import {buildFormWidgets, callout, type FormState, formModel, type Panel, pageHead} from '#web'
+import {toBlockViews, toDocumentView} from './approval-request.ts'
 import {signatureFields} from './decision.fields.ts'
 import type {VisibleDecision} from './decision.store.ts'
-import {parseDecisionContent, currentRound, currentStep, decisionPath, decisionsPath, listStepOutcomes} from './decision.ts'
-import type {AuthorisedApprover} from './entitled.ts'
-import type {EligibleSigner} from './holders.ts'
-import {toBlockViews, toDocumentView} from './paper.ts'
-import {isSupersededBySigner, type SignerChangeMarkers, getSignedRequestId} from './signer-changes.ts'
+import {
+  currentRound,
+  currentStep,
+  decisionPath,
+  decisionsPath,
+  listStepOutcomes,
+  parseDecisionContent,
+} from './decision.ts'
+import type {EligibleSigner} from './paper-signers.ts'
+import {getSignedRequestId, isSupersededBySigner, type SignerChangeMarkers} from './signer-changes.ts'
+import type {AuthorisedApprover} from './signing-authority.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export type {VisibleDecision}
@@ -73,7 +80,12 @@ function correctedFacts(decision: VisibleDecision) {
   return {opening: '', blocks: parseDecisionContent(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
 }
 
-type Route = {steps: readonly DecisionStepTable[]; able: readonly EligibleSigner[]; readable: boolean; noteOn: SignerNotes}
+type Route = {
+  steps: readonly DecisionStepTable[]
+  able: readonly EligibleSigner[]
+  readable: boolean
+  noteOn: SignerNotes
+}
 
 /**
  * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
@@ -195,7 +207,9 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
         ? {tone: 'attention', title: t('decision.changedAfter'), text: null, items: read.since}
         : null,
     note: decision.readable ? decision.note : null,
-    document: decision.readable ? toDocumentView(isCorrection ? correctedFacts(decision) : parseDecisionContent(decision)) : null,
+    document: decision.readable
+      ? toDocumentView(isCorrection ? correctedFacts(decision) : parseDecisionContent(decision))
+      : null,
     attached: decision.readable ? toBlockViews(parseDecisionContent(decision).attached ?? []) : [],
     subjectHref: read.subjectHref,
     hash: decision.contentHash.slice(0, 16),

@@ -1,23 +1,39 @@
 import {z} from 'zod'
 import {type Deps, transact} from '#core'
-import {idPattern, pluckIds, type Message, notFound, Refusal} from '#lib'
+import {idPattern, type Message, notFound, pluckIds, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
+import {
+  type Ctx,
+  callerWithSubmission,
+  correctionReason,
+  field,
+  formGroup,
+  parseFields,
+  type Routes,
+  translatorFor,
+} from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
 import {recordAmendment} from './amendment.actions.ts'
-import {recallRequest, signApprovalRequest, replaceOutdatedRequest} from './decision.actions.ts'
+import {recallRequest, replaceOutdatedRequest, signApprovalRequest} from './decision.actions.ts'
 import {signatureFields} from './decision.fields.ts'
 import {filterReadDecisionIds, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
-import {loadApprovalKinds, currentStep, decisionsPath, listStepOutcomes} from './decision.ts'
+import {currentStep, decisionsPath, listStepOutcomes, loadApprovalKinds} from './decision.ts'
 import {signatureFolderRoutes} from './folder.routes.ts'
-import {inboxPage, type InboxRow, type InboxListName, inboxListPath, inboxListNames} from './inbox.page.ts'
+import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxPage} from './inbox.page.ts'
 import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
-import {listOtherPapersToRecord, canRecordAnyPaper} from './paper-list.ts'
+import {canRecordAnyPaper, listOtherPapersToRecord} from './paper-list.ts'
 import {showRequestPrint} from './print.routes.ts'
 import {correctProposalDay} from './proposal-day.actions.ts'
-import {canRecallRequest, createRequestForms, loadDecisionFromPath, approvalRequestPage, requestView, guardRequestForm} from './request-forms.ts'
+import {
+  approvalRequestPage,
+  canRecallRequest,
+  createRequestForms,
+  guardRequestForm,
+  loadDecisionFromPath,
+  requestView,
+} from './request-forms.ts'
 
 const requestPathPattern = `${decisionsPath}/:id`
 
@@ -77,7 +93,6 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   router.get(`${requestPathPattern}/print`, (ctx) => showRequestPrint(ctx, deps))
 }
 
-
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
 function inboxRoutes(router: Routes, deps: Deps): void {
@@ -115,7 +130,13 @@ async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
 /** The permission that the user needs on a request for it to appear in each list. */
 const permissionOfList: Partial<Record<InboxListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
-function loadListRows({db}: Deps, ctx: Ctx, name: InboxListName, accountId: string, after: string | null): Promise<InboxRow[]> {
+function loadListRows(
+  {db}: Deps,
+  ctx: Ctx,
+  name: InboxListName,
+  accountId: string,
+  after: string | null,
+): Promise<InboxRow[]> {
   const {ability} = ctx.state.caller
   if (name === 'proposed') return listOfficeRequests(db, ability, after)
   if (name === 'signed') return listRequestsSignedBy(db, {accountId, ability}, after)

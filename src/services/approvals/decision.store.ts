@@ -52,7 +52,11 @@ export const decisionById = (db: Reader, id: string): Promise<DecisionTable | un
 export type VisibleDecision = DecisionTable & {readable: boolean; isOwn: boolean}
 
 /** Finds an approval request that the user may read or follow, with the user's access flags. */
-export async function findVisibleDecision(db: Reader, ability: Ability, id: string): Promise<VisibleDecision | undefined> {
+export async function findVisibleDecision(
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<VisibleDecision | undefined> {
   const row = await decisionById(db, id)
   if (!row) return undefined
   const flag = (condition: Expression<unknown>) => sql<number>`case when ${condition} then 1 else 0 end`
@@ -201,7 +205,11 @@ export const saveDecisionReading = (db: Writer, decisionId: string, accountId: s
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
 /** Returns the ids of the given requests that the account has opened since they reached their current step. */
-export async function filterReadDecisionIds(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
+export async function filterReadDecisionIds(
+  db: Reader,
+  accountId: string,
+  decisionIds: string[],
+): Promise<Set<string>> {
   const read = await readInBatches(decisionIds, (ids) =>
     db
       .selectFrom('decisionReading as reading')

@@ -5,7 +5,7 @@ import {z} from 'zod'
 import type {Module} from '#core'
 import {frozenJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
-import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './paper.ts'
+import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './approval-request.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -64,7 +64,8 @@ export const hasEquivalentText = (one: FrozenContent, other: FrozenContent): boo
   toComparableText(one) === toComparableText(other) ||
   // Earlier releases split tab-aligned text into different tables, so tables of different sizes are compared as plain
   // text.
-  (tableSizes(one) !== tableSizes(other) && toComparableText(withoutTables(one)) === toComparableText(withoutTables(other)))
+  (tableSizes(one) !== tableSizes(other) &&
+    toComparableText(withoutTables(one)) === toComparableText(withoutTables(other)))
 
 const tableSizes = ({document}: FrozenContent): string =>
   document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows.map((row) => row.length) : [])).join()
@@ -90,10 +91,12 @@ function blockToText(block: DocumentBlock): string {
   return block.kind === 'text' ? block.text : JSON.stringify(block)
 }
 
-export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>): DocumentBody => readDocumentBody(content)
+export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
+  readDocumentBody(content)
 
 /** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
-export const isIssuedState = (state: DecisionTable['state']): boolean => issuedDecisionStates.some((each) => each === state)
+export const isIssuedState = (state: DecisionTable['state']): boolean =>
+  issuedDecisionStates.some((each) => each === state)
 export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */

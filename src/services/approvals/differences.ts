@@ -3,11 +3,17 @@ import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
 import {linesOfBlock} from '#services/documents'
 import {confirmButton} from '#web'
+import type {DocumentBlock, DocumentBody} from './approval-request.ts'
 import type {VisibleDecision} from './decision.store.ts'
-import {loadApprovalKinds, parseDecisionContent, hashRequestContent, parseFrozenNames, hasEquivalentText} from './decision.ts'
-import type {DocumentBlock, DocumentBody} from './paper.ts'
+import {
+  hasEquivalentText,
+  hashRequestContent,
+  loadApprovalKinds,
+  parseDecisionContent,
+  parseFrozenNames,
+} from './decision.ts'
 import {buildApprovalRequest} from './request-wording.ts'
-import {loadRedactedContent} from './secret-paper.ts'
+import {loadRedactedContent} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
 
 type TitledDocument = DocumentBody & {title?: string}
@@ -86,10 +92,18 @@ export function findMissingLines(frozen: DocumentBody, parts: DocumentBlock[]): 
  * Lists the differences between a request's frozen text and the text that its record produces now, ignoring changed
  * names. Returns null if the record is gone or the frozen text does not match its hash.
  */
-export async function findRequestTextDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
+export async function findRequestTextDifferences(
+  deps: Deps,
+  db: Reader,
+  decision: DecisionTable,
+): Promise<Message[] | null> {
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const now =
-    kind && (await buildApprovalRequest(db, kind, decision.subjectId, {names: parseFrozenNames(decision) ?? {}, requestId: decision.id}))
+    kind &&
+    (await buildApprovalRequest(db, kind, decision.subjectId, {
+      names: parseFrozenNames(decision) ?? {},
+      requestId: decision.id,
+    }))
   const frozen = {...decision, document: parseDecisionContent(decision)}
   if (!now || hashRequestContent(frozen) !== decision.contentHash) return null
   if (hasEquivalentText(frozen, now)) return []
@@ -97,9 +111,21 @@ export async function findRequestTextDifferences(deps: Deps, db: Reader, decisio
   return lines.length > 0 ? lines : [{key: 'decision.difference.other'}]
 }
 
-export async function findRequestSourceChanges(deps: Deps, db: Reader, decision: DecisionTable, on = deps.clock.today()) {
+export async function findRequestSourceChanges(
+  deps: Deps,
+  db: Reader,
+  decision: DecisionTable,
+  on = deps.clock.today(),
+) {
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
-  return kind?.drifted?.(deps, db, {...decision, document: parseDecisionContent(decision), names: parseFrozenNames(decision)}, on) ?? []
+  return (
+    kind?.drifted?.(
+      deps,
+      db,
+      {...decision, document: parseDecisionContent(decision), names: parseFrozenNames(decision)},
+      on,
+    ) ?? []
+  )
 }
 
 export async function listRequestDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[]> {

@@ -3,27 +3,27 @@
 import {approverOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import {showCombinedDocuments} from '#services/documents'
-import {type Ctx, redirectAfterChange, field, formGroup, type Input, type Routes, rowField, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Input, type Routes, redirectAfterChange, rowField, translatorFor} from '#web'
 import {optionalTickedValues, problemAt} from '#web/fields'
 import type {VisibleDecision} from './decision.page.ts'
 import {decisionById, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
-import {signatureFolderPath, maxRequestsInFolder, listStepOutcomes} from './decision.ts'
+import {listStepOutcomes, maxRequestsInFolder, signatureFolderPath} from './decision.ts'
 import {listRequestDifferences} from './differences.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {loadOfficeNames} from './office-names.ts'
 import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
-  pickFormFields,
+  buildSignatureSection,
+  defaultSignerOption,
+  listRecordableSteps,
   optionalSignatureFields,
+  pickFormFields,
   type RecordableStep,
   scanField,
-  buildSignatureSection,
   signerWidgets,
-  listRecordableSteps,
-  defaultSignerOption,
 } from './paper-form.ts'
 import {buildRequestSheets} from './print.routes.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {isSecretRequest} from './secret-request.ts'
 import {formatOfficePosition} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -103,7 +103,12 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
   const {requests, asked} = await loadSelectedRequests(ctx, deps)
   const papers: FolderRequest[] = []
   for (const decision of requests) {
-    const stops = await listRecordableSteps(deps, ctx.state.caller.ability, decision, await listDecisionSteps(deps.db, decision.id))
+    const stops = await listRecordableSteps(
+      deps,
+      ctx.state.caller.ability,
+      decision,
+      await listDecisionSteps(deps.db, decision.id),
+    )
     if (stops.length > 0) papers.push({decision, stops})
   }
   const lowestFirst = papers
@@ -145,12 +150,15 @@ async function recordFolder(tx: Tx, deps: Deps, papers: FolderRequest[], input: 
   for (const {decision, stops} of ticked) {
     const pens = new Map<number, PaperSignatureInput>()
     for (const {step} of stops) {
-      const {signedOn, ...signer} = input.offices.find(({key}) => key === signerGroupKey(step)) as (typeof input.offices)[number]
+      const {signedOn, ...signer} = input.offices.find(
+        ({key}) => key === signerGroupKey(step),
+      ) as (typeof input.offices)[number]
       const [outcome] = listStepOutcomes(step.kind)
       if (signedOn) pens.set(step.place, {...signer, signedOn, outcome, words: null, returnTo: null})
     }
     try {
-      if (pens.size === 0) throw invalid([problemAt(fieldOf('signedOn', (stops[0] as RecordableStep).step), 'form.required')])
+      if (pens.size === 0)
+        throw invalid([problemAt(fieldOf('signedOn', (stops[0] as RecordableStep).step), 'form.required')])
       await recordPaperSignatures(tx, deps, decision.id, {
         version: decision.version,
         pens,
@@ -175,8 +183,16 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
   const readable = requests.filter((each) => each.readable)
   if (readable.length === 0) return redirectAfterChange(ctx, nothingChosen.location, nothingChosen.flash)
   const t = translatorFor(ctx)
-  const cover = {title: 'แฟ้มเสนอ', crumbs: [], back: inboxListPath('proposed'), papers: readable.map(({title}) => title)}
-  const left = {text: t('decision.folder.left', {count: asked - readable.length, most: maxRequestsInFolder}), href: null}
+  const cover = {
+    title: 'แฟ้มเสนอ',
+    crumbs: [],
+    back: inboxListPath('proposed'),
+    papers: readable.map(({title}) => title),
+  }
+  const left = {
+    text: t('decision.folder.left', {count: asked - readable.length, most: maxRequestsInFolder}),
+    href: null,
+  }
   const sheets = await Promise.all(readable.map((each) => buildRequestSheets(ctx, deps, each)))
   const all = [{view: 'approvals/paper/cover', model: cover}, ...sheets.flatMap((each) => each.sheets)] as const
   await showCombinedDocuments(ctx, deps, all, [

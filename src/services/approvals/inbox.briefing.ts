@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Deps, type Module} from '#core'
 import type {Message} from '#lib'
-import {literalMessage, type BriefingContribution, buildOverviewCard, maxBriefingLines} from '#services/briefing'
-import {loadApprovalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {type BriefingContribution, buildOverviewCard, literalMessage, maxBriefingLines} from '#services/briefing'
+import {decisionPath, decisionsPath, loadApprovalKinds} from './decision.ts'
 import {countWaitingRequests, listWaitingRequests} from './inbox.store.ts'
 
 /**
@@ -43,7 +43,9 @@ export const overview: NonNullable<Module['overview']> = async (deps, {ability, 
       id: 'sign',
       title: t('overview.sign.title', {count}),
       href,
-      rows: lines.slice(0, maxOverviewRows).map((row) => ({label: translateMessage(row.text), note: translateMessage(row.note), href: row.href})),
+      rows: lines
+        .slice(0, maxOverviewRows)
+        .map((row) => ({label: translateMessage(row.text), note: translateMessage(row.note), href: row.href})),
       note: count === 0 ? {label: t('overview.sign.none'), href: null} : null,
       isWide: true,
     }),

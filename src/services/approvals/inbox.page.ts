@@ -2,17 +2,18 @@
 // recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {pageHead, buildPager, withQuery} from '#web'
-import {outcomeTones, signerChangesBadge, decisionStateBadge} from './decision.page.ts'
-import {type loadApprovalKinds, decisionPath, decisionsPath, signatureFolderPath} from './decision.ts'
+import {buildPager, pageHead, withQuery} from '#web'
+import type {RequestedAct} from './approval-request.ts'
+import {decisionStateBadge, outcomeTones, signerChangesBadge} from './decision.page.ts'
+import {decisionPath, decisionsPath, type loadApprovalKinds, signatureFolderPath} from './decision.ts'
 import {inboxPageSize} from './inbox.store.ts'
-import type {RequestedAct} from './paper.ts'
 import type {DecisionTable, StepOutcome} from './tables.ts'
 
 export const inboxListNames = ['waiting', 'paper', 'proposed', 'signed'] as const
 export type InboxListName = (typeof inboxListNames)[number]
 
-export const inboxListPath = (name: InboxListName): string => (name === 'waiting' ? decisionsPath : `${decisionsPath}/${name}`)
+export const inboxListPath = (name: InboxListName): string =>
+  name === 'waiting' ? decisionsPath : `${decisionsPath}/${name}`
 
 export type InboxRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
   office: string | null
@@ -60,7 +61,9 @@ export function inboxPage(
     pager: buildPager(after === null ? null : path, next),
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
     folder:
-      inFolder.length > 1 ? {record: signatureFolderPath, print: name === 'proposed' ? `${signatureFolderPath}/print` : null} : null,
+      inFolder.length > 1
+        ? {record: signatureFolderPath, print: name === 'proposed' ? `${signatureFolderPath}/print` : null}
+        : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }
 }

@@ -6,11 +6,11 @@ import {
   type Ability,
   type Caller,
   cachedQuery,
+  createRowPrecheck,
   type Database,
   type Reader,
   type SqlCondition,
   visible,
-  createRowPrecheck,
   withoutIndex,
 } from '#core'
 import {requestsToAmend} from './decision.store.ts'
@@ -147,13 +147,20 @@ const selectUnresolved = (db: Reader, author: string | undefined) =>
     .where(sql<SqlBool>`(decision.state = 'open' or not exists (select 1 from decision as later
       where later.subject = decision.subject and later.subject_id = decision.subject_id and later.id > decision.id))`)
 
-export const listUnresolvedRequestsByAuthor = (db: Reader, author: string) => selectUnresolved(db, author).selectAll().orderBy('id').execute()
+export const listUnresolvedRequestsByAuthor = (db: Reader, author: string) =>
+  selectUnresolved(db, author).selectAll().orderBy('id').execute()
 
 const unsettledSubjects = cachedQuery((db: Reader, {author}: {author: string | undefined}) =>
   selectUnresolved(db, author).select(sql<string>`coalesce(decision.subject, '')`.as('subject')).distinct(),
 )
 
-type CountParameters = {author: string | undefined; me: string; own: SqlCondition; decides: SqlCondition; secrets: string[]}
+type CountParameters = {
+  author: string | undefined
+  me: string
+  own: SqlCondition
+  decides: SqlCondition
+  secrets: string[]
+}
 
 const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secrets}: CountParameters) =>
   selectUnresolved(db, author)
@@ -184,7 +191,13 @@ export async function countUnresolvedRequests(
   const subjects = mayHave ? (await unsettledSubjects(db, {author})).map(({subject}) => subject) : []
   if (subjects.length === 0) return {open: emptyRequestCount, returned: emptyRequestCount}
   const decides = visible(ability, 'decide', 'DecisionStep', 'step')
-  const rows = await unsettledCounts(db, {author, me, own: ownRequestsCondition(db, ability, subjects), decides, secrets})
+  const rows = await unsettledCounts(db, {
+    author,
+    me,
+    own: ownRequestsCondition(db, ability, subjects),
+    decides,
+    secrets,
+  })
   const inState = (wanted: string) => rows.find(({state}) => state === wanted) ?? emptyRequestCount
   return {open: inState('open'), returned: inState('returned')}
 }

@@ -3,10 +3,15 @@ import {type Ability, canSome, type Deps} from '#core'
 import type {Message} from '#lib'
 import {literalMessage, maxBriefingLines} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
-import {loadApprovalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {decisionPath, decisionsPath, loadApprovalKinds} from './decision.ts'
 import {inboxListPath} from './inbox.page.ts'
-import {listAllWaitingRequests, countUnresolvedRequests, emptyRequestCount, listOwnRequestsToAmend} from './inbox.store.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {
+  countUnresolvedRequests,
+  emptyRequestCount,
+  listAllWaitingRequests,
+  listOwnRequestsToAmend,
+} from './inbox.store.ts'
+import {isSecretRequest} from './secret-request.ts'
 
 type Action = 'decide' | 'record'
 type Inbox = {count: number; latest: string | null; latestSecret: string | null} & Pick<Task, 'items'>
@@ -16,7 +21,11 @@ type Inbox = {count: number; latest: string | null; latestSecret: string | null}
  * Today page. Where checking confidentiality needs a query, it runs only for the signer; a user who records the
  * signature sees the document type instead.
  */
-async function buildTaskItems({db, modules}: Deps, rows: Awaited<ReturnType<typeof listAllWaitingRequests>>, action: Action) {
+async function buildTaskItems(
+  {db, modules}: Deps,
+  rows: Awaited<ReturnType<typeof listAllWaitingRequests>>,
+  action: Action,
+) {
   const kinds = await loadApprovalKinds(modules)
   async function nameOf({matter, subjectId, title, proposedByName: name}: (typeof rows)[number]): Promise<Message> {
     const kind = kinds.get(matter)
@@ -63,7 +72,11 @@ export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
   const news = ({latest, latestSecret, items = []}: Inbox) => ({latest, unlisted: latest === latestSecret, items})
   return [
     ...task('waiting', toDecide.count, decisionsPath, {kind: 'signature', notice: 'decide', ...news(toDecide)}),
-    ...task('paper', toRecord.count, inboxListPath('paper'), {about: about('paper'), notice: 'decide', ...news(toRecord)}),
+    ...task('paper', toRecord.count, inboxListPath('paper'), {
+      about: about('paper'),
+      notice: 'decide',
+      ...news(toRecord),
+    }),
     ...task('returned', returned.count, inboxListPath('proposed'), {
       about: about('returned'),
       notice: 'returned',

@@ -3,7 +3,7 @@ import {canSome, type Module} from '#core'
 import {allUsersAudience} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
-import {overview, buildSignatureBriefing} from './inbox.briefing.ts'
+import {buildSignatureBriefing, overview} from './inbox.briefing.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
 import {canRecordAnyPaper} from './paper-list.ts'
@@ -14,53 +14,92 @@ import {signedScans} from './signed-original.ts'
 export {proposerActions} from './abilities.ts'
 export {recordSignedDifferences, supersedeEarlierRequests} from './amendment.actions.ts'
 export {
-  paperApprovalFields,
-  correctEarlierApproval,
-  withdrawEarlierApproval,
-} from './approved-earlier.ts'
-export {submitForApproval, signApprovalRequest, replaceOutdatedRequest, withdrawRequest, withdrawReturnedRequest} from './decision.actions.ts'
-export {decisionStateBadge} from './decision.page.ts'
-export {listRecordDecisions, findVisibleDecision, findLastSignerComment, findOpenDecision, listDecisionSteps, unarchivedApprovalsQuery} from './decision.store.ts'
-export {loadApprovalKinds, parseDecisionContent, decisionPath, decisionsPath, hashRequestContent, isIssuedState, parseFrozenNames} from './decision.ts'
-export {assertNoDifferences, diffDocumentLines, differencesNotice, listRequestDifferences, findMissingLines} from './differences.ts'
-export {type OfficeHolderQuery, type OfficeHolder, listEligibleSigners} from './holders.ts'
-export {buildSignatureBriefing} from './inbox.briefing.ts'
-export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
-export {toDocumentBlocks} from './live-blocks.ts'
-export {loadLetterhead, loadOfficeNames} from './office-names.ts'
-export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
-export {authoredRequestsCondition, isRequestFor} from './own-requests.store.ts'
-export {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
+  type ApprovalResult,
+  type ApprovalRouting,
+  createNameFreezer,
   type DocumentBlock,
   type DocumentBody,
-  type ApprovalResult,
-  numericCell,
+  documentCell,
   headingBlock,
   labelledBlocks,
   linesToBlocks,
   markAmendment,
-  createNameFreezer,
+  numericCell,
   type RouteTemplate,
-  type ApprovalRouting,
+  textBlock,
   toBlockViews,
   toDocumentView,
-  textBlock,
-} from './paper.ts'
+} from './approval-request.ts'
+export {
+  correctEarlierApproval,
+  paperApprovalFields,
+  withdrawEarlierApproval,
+} from './approved-earlier.ts'
+export {
+  replaceOutdatedRequest,
+  signApprovalRequest,
+  submitForApproval,
+  withdrawRequest,
+  withdrawReturnedRequest,
+} from './decision.actions.ts'
+export {decisionStateBadge} from './decision.page.ts'
+export {
+  findLastSignerComment,
+  findOpenDecision,
+  findVisibleDecision,
+  listDecisionSteps,
+  listRecordDecisions,
+  unarchivedApprovalsQuery,
+} from './decision.store.ts'
+export {
+  decisionPath,
+  decisionsPath,
+  hashRequestContent,
+  isIssuedState,
+  loadApprovalKinds,
+  parseDecisionContent,
+  parseFrozenNames,
+} from './decision.ts'
+export {
+  assertNoDifferences,
+  diffDocumentLines,
+  differencesNotice,
+  findMissingLines,
+  listRequestDifferences,
+} from './differences.ts'
+export {buildSignatureBriefing} from './inbox.briefing.ts'
+export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
+export {toDocumentBlocks} from './live-blocks.ts'
+export {
+  buildOfficeAuthority,
+  createApprovalAuthority,
+  dutyReliefStake,
+  loadUnitHeadAuthority,
+  planAmendmentStake,
+} from './office-authority.ts'
+export {loadLetterhead, loadOfficeNames} from './office-names.ts'
+export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
+export {authoredRequestsCondition, isRequestFor} from './own-requests.store.ts'
 export {definePaperForm} from './paper-list.ts'
-export {createApprovalAuthority, loadUnitHeadAuthority, buildOfficeAuthority, dutyReliefStake, planAmendmentStake} from './power.ts'
+export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveProposalDate} from './proposal-day.ts'
 export {buildProposalForm, proposedOnField} from './proposal-form.ts'
 export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
 export {findRequestForm, findSignatureCorrection, findSignatureForm} from './resolving-forms.ts'
-export {type OfficeNames, formatSignerNameLine, formatOfficePosition, signatureLines} from './signature.ts'
+export {formatOfficePosition, formatSignerNameLine, type OfficeNames, signatureLines} from './signature.ts'
 export {correctSignedDay, findPaperApprovalStep} from './signed-day.actions.ts'
-export {type PartySignature, listPartySignatures} from './signed-sides.ts'
+export {listPartySignatures, type PartySignature} from './signed-sides.ts'
 export {repeatPaperApproval, withdrawPaperApproval} from './signer-changes.actions.ts'
-export {findOfficeHolderName, findOfficeHolderOn, pickLikelySigner, type DocumentSigner, listDocumentSigners} from './signers.ts'
+export {
+  type DocumentSigner,
+  findOfficeHolderName,
+  findOfficeHolderOn,
+  listDocumentSigners,
+  pickLikelySigner,
+} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withTextCorrection} from './text-correction.routes.ts'
@@ -83,7 +122,7 @@ export const approvals: Module = {
   editableDocuments: editableRequests,
   signedScans,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSignedAct},
+  paperActs: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedAct},
   tasks: [
     {concerns: allUsersAudience, read: inboxTasks},
     {concerns: allUsersAudience, read: amendmentTasks},

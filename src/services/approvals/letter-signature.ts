@@ -2,9 +2,9 @@
 import type {Deps, Office, Reader} from '#core'
 import {findHistoricalActor} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
-import {listEligibleSigners} from './holders.ts'
-import {withNameAsOf, loadOfficeNames} from './office-names.ts'
-import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
+import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {listEligibleSigners} from './paper-signers.ts'
+import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
 import {pickLikelySigner} from './signers.ts'
 
 /** `unitId` is the province. A letter without a `matter` is covered only by a delegation of all matters. */
@@ -25,7 +25,10 @@ export async function delegatedSignature(deps: Deps, db: Reader, office: Office,
       .find(({agencyIds, matters}) => agencyIds.includes(unitId) && (matters?.includes(matter) ?? true))
     if (!mandate) continue
     const {name} = await withNameAsOf(deps, db, holder, day)
-    return {signerName: name, signature: signatureLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId))}
+    return {
+      signerName: name,
+      signature: signatureLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId)),
+    }
   }
   return null
 }

@@ -1,5 +1,5 @@
 import type {LivePageBlock} from '#services/live-pages'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, linesToBlocks} from './paper.ts'
+import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, numericCell} from './approval-request.ts'
 
 const toCells = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? numericCell(text) : documentCell(text)))
 

@@ -2,9 +2,15 @@
 // document is the memorandum, and otherwise under the request's id.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
-import {archivedMemorandumId, deleteOriginal, findSignedOriginal, saveSignedOriginal, unarchivedKind} from '#services/documents'
+import {
+  archivedMemorandumId,
+  deleteOriginal,
+  findSignedOriginal,
+  saveSignedOriginal,
+  unarchivedKind,
+} from '#services/documents'
 import {listRecordDecisions, lockVisibleDecision} from './decision.store.ts'
-import {loadApprovalKinds, isIssuedState} from './decision.ts'
+import {isIssuedState, loadApprovalKinds} from './decision.ts'
 import {maskRequestReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -16,7 +22,9 @@ async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject
   const request = {ownerId: id, document: {kind: unarchivedKind, subjectId: id}}
   const printed = (await loadApprovalKinds(modules)).get(matter)?.printed
   if (!printed || !isIssuedState(state)) return request
-  const next = (await listRecordDecisions(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
+    (each) => each.matter === matter && each.id > id,
+  )
   const editionId = await archivedMemorandumId(db, printed, subjectId, next?.id)
   return editionId ? {ownerId: editionId, document: {kind: printed.name, subjectId}} : request
 }
@@ -58,7 +66,12 @@ export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, inp
 }
 
 /** Stores the number of an open request under the request's corrected date. */
-export async function redateMemorandumNumber(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<void> {
+export async function redateMemorandumNumber(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  reason: string,
+): Promise<void> {
   const original = await findSignedOriginal(tx.db, decision.id)
   if (original?.letter && original.signedOn !== decision.proposedOn)
     await saveNumber(tx, deps, decision, decision.id, {letter: original.letter, reason})

@@ -2,8 +2,8 @@
 import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import type {ApprovalKind} from './paper.ts'
-import {type OfficeNames, formatOfficePosition} from './signature.ts'
+import type {ApprovalKind} from './approval-request.ts'
+import {formatOfficePosition, type OfficeNames} from './signature.ts'
 
 export async function loadOfficeNames(
   {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
@@ -33,7 +33,12 @@ export async function loadLetterhead(
 }
 
 /** The office and unit names in a document's head. They are frozen together with the names in its text. */
-export const loadDocumentHeadNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string, on?: Day) => ({
+export const loadDocumentHeadNames = async (
+  deps: Pick<Deps, 'modules' | 'clock'>,
+  db: Reader,
+  unitId: string,
+  on?: Day,
+) => ({
   ...(await loadOfficeNames(deps, db, unitId, on)),
   letterhead: await loadLetterhead(deps, db, unitId, on),
 })
@@ -71,7 +76,12 @@ export async function loadProposerPostAndUnit(
 }
 
 /** The names of people and units, by id, as they were on a day. */
-export async function loadNamesAsOf({modules}: Pick<Deps, 'modules'>, db: Reader, names: Record<string, string>, day: Day) {
+export async function loadNamesAsOf(
+  {modules}: Pick<Deps, 'modules'>,
+  db: Reader,
+  names: Record<string, string>,
+  day: Day,
+) {
   const then = {...names}
   for (const kind of recordKinds({modules}).values())
     for (const [id, former] of (await kind.formerNames?.(db, Object.keys(names), day)) ?? []) {

@@ -5,29 +5,29 @@ import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {OriginalRegistration} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
+  buildRecordingContext,
+  type DocumentInterests,
   findSignerConflict,
   identifySigner,
   isOwnMatter,
   isSamePerson,
   removeScans,
-  type DocumentInterests,
   scanKinds,
-  buildRecordingContext,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import type {Upload} from '#web'
+import {applySignature, type StepSigner} from './apply-signature.ts'
 import {lockOpenRequest} from './decision.actions.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
-import {findVisibleDecision, lockDecision, listDecisionSteps} from './decision.store.ts'
-import {loadApprovalKind, currentRound, currentStep, isIssuedState} from './decision.ts'
-import {type EligibleSigner, listEligibleSigners} from './holders.ts'
+import {findVisibleDecision, listDecisionSteps, lockDecision} from './decision.store.ts'
+import {currentRound, currentStep, isIssuedState, loadApprovalKind} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {withNameAsOf} from './office-names.ts'
-import {registerStepSignature, loadRequestStake, buildStepAuthority} from './pen-signature.ts'
+import {buildStepAuthority, loadRequestStake, registerStepSignature} from './paper-signature.ts'
+import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {maskRequestReason} from './remarks.ts'
-import {isSecretRequest} from './secret-paper.ts'
-import {type StepSigner, applySignature} from './settle.ts'
+import {isSecretRequest} from './secret-request.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -73,10 +73,16 @@ export const canRecordPaperSignature = (ability: Ability, decision: DecisionTabl
  * @throws Refusal invalid if a date is in the future or before the request reached the step, a signer was not
  * authorised on that date, an office is skipped, or a required scan is missing
  */
-export async function recordPaperSignatures(tx: Tx, deps: Deps, id: string, printout: SignedPrintout): Promise<DecisionTable> {
+export async function recordPaperSignatures(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  printout: SignedPrintout,
+): Promise<DecisionTable> {
   const {decision, steps, step: first} = await lockOpenRequest(tx, id, printout.version)
   const signed = currentRound(steps).filter(({place}) => place >= first.place && printout.pens.has(place))
-  if (signed.length === 0 || !signed.every((step) => canRecordPaperSignature(tx.ability, decision, step))) throw forbidden()
+  if (signed.length === 0 || !signed.every((step) => canRecordPaperSignature(tx.ability, decision, step)))
+    throw forbidden()
   const stake = {...(await loadRequestStake(tx, deps, decision)), ...printout.comparison}
   const signatures = await validateSignatures(
     tx,
@@ -114,14 +120,29 @@ async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Orig
 }
 
 /** Records a signature from paper for the request's current step only, without a scan. */
-export async function recordCurrentStepFromPaper(tx: Tx, deps: Deps, id: string, {version, ...pen}: PaperSignatureInput & {version: number}) {
+export async function recordCurrentStepFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, ...pen}: PaperSignatureInput & {version: number},
+) {
   const {step} = await lockOpenRequest(tx, id, version)
-  return recordPaperSignatures(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
+  return recordPaperSignatures(tx, deps, id, {
+    version,
+    pens: new Map([[step.place, pen]]),
+    scan: null,
+    fieldOf: (part) => part,
+  })
 }
 
 type SignedSteps = {decision: DecisionTable; stake: DocumentInterests; signed: DecisionStepTable[]; earliest: Day}
 
-async function validateSignatures(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: SignedSteps, printout: SignedPrintout) {
+async function validateSignatures(
+  tx: Tx,
+  deps: Deps,
+  {decision, stake, signed, earliest}: SignedSteps,
+  printout: SignedPrintout,
+) {
   const {pens, scan, fieldOf} = printout
   const problems: Problem[] = []
   const signatures: {step: DecisionStepTable; pen: PaperSignatureInput; signer: StepSigner | EligibleSigner}[] = []
@@ -136,7 +157,10 @@ async function validateSignatures(tx: Tx, deps: Deps, {decision, stake, signed, 
     else day = pen.signedOn
     const able = await listEligibleSigners(deps, tx.db, step, day)
     const listed = able.find(({id}) => id === pen.signer)
-    const signer = pen.signer === unlistedSignerOption ? buildUnlistedSigner(pen) : listed && (await withNameAsOf(deps, tx.db, listed, day))
+    const signer =
+      pen.signer === unlistedSignerOption
+        ? buildUnlistedSigner(pen)
+        : listed && (await withNameAsOf(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
     const power = buildStepAuthority(buildRecordingContext(tx, deps), step, stake)
@@ -175,8 +199,11 @@ function buildUnlistedSigner({signerName, signerCapacity, signerPost}: PaperSign
  * Whether the user may add a scan to a request. This is allowed at any time after a step that the user may record has
  * been signed.
  */
-export const canAddRequestScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
-  steps.some((step) => step.state === 'done' && canRecordPaperSignature(ability, decision, step))
+export const canAddRequestScan = (
+  ability: Ability,
+  decision: DecisionTable,
+  steps: readonly DecisionStepTable[],
+): boolean => steps.some((step) => step.state === 'done' && canRecordPaperSignature(ability, decision, step))
 
 type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | null}
 

@@ -6,25 +6,25 @@ import {listFileViewsForUser} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {signatureWidgets, defaultSignatureValues} from './decision.page.ts'
+import {defaultSignatureValues, signatureWidgets} from './decision.page.ts'
 import {listDecisionSteps} from './decision.store.ts'
-import {loadApprovalKinds, currentRound, decisionPath} from './decision.ts'
+import {currentRound, decisionPath, loadApprovalKinds} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {addRequestScan, canAddRequestScan, type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
-  pickFormFields,
   buildLaterStepFields,
+  buildSignatureSection,
+  defaultSignerOption,
+  listRecordableSteps,
   paperSignatureFields,
+  pickFormFields,
   type RecordableStep,
   scanField,
-  buildSignatureSection,
   signerWidgets,
-  listRecordableSteps,
-  defaultSignerOption,
 } from './paper-form.ts'
-import {type RequestForms, loadDecisionFromPath, requestView, guardRequestForm} from './request-forms.ts'
+import {guardRequestForm, loadDecisionFromPath, type RequestForms, requestView} from './request-forms.ts'
 import {buildRequestDifferencesNotice} from './request-warnings.ts'
-import {withdrawStepSignature, withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {withdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const requestPathPattern = decisionPath(':id')
@@ -50,7 +50,9 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const stops = await listRecordableSteps(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
       const reachesLastStep = stops.at(-1)?.step.id === currentRound(steps).at(-1)?.id
-      const printed = reachesLastStep ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed : undefined
+      const printed = reachesLastStep
+        ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed
+        : undefined
       const takesNumber = printed && (await takesRegistryNumber(deps, deps.db, printed, decision.subjectId))
       return {decision, steps, stops, needsScan, printed, takesNumber, allowed: stops.length > 0}
     },
@@ -142,7 +144,12 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
     },
     async widgets({decision}, t, ctx) {
-      const files = await listFileViewsForUser(deps, ctx.state.caller.ability, {subject: 'Decision', id: decision.id}, t)
+      const files = await listFileViewsForUser(
+        deps,
+        ctx.state.caller.ability,
+        {subject: 'Decision', id: decision.id},
+        t,
+      )
       const choice = buildScanOptions(decision.readable ? files.filter(({href}) => href) : [])
       return {wrongScans: choice, reason: choice && {}}
     },

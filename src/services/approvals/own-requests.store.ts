@@ -4,11 +4,11 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
   compileSqlCondition,
-  subqueryHasId,
   listAbilityModules,
   type Reader,
   recordKinds,
   type SqlCondition,
+  subqueryHasId,
   visible,
 } from '#core'
 import {createObjectCache} from '#lib'

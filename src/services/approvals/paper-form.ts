@@ -10,8 +10,8 @@ import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {listPreviousSignerNames} from './decision.store.ts'
 import {allStepOutcomes, currentRound, currentStep} from './decision.ts'
-import {type EligibleSigner, listEligibleSignersSinceArrival} from './holders.ts'
 import {canRecordPaperSignature, unlistedSignerOption} from './on-paper.actions.ts'
+import {type EligibleSigner, listEligibleSignersSinceArrival} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
@@ -84,12 +84,22 @@ export type RecordableStep = {step: DecisionStepTable; able: EligibleSigner[]}
  * Lists the current and following steps, as far as the user may record them from paper. Later opinion steps without any
  * signer are omitted, because they will be skipped.
  */
-export async function listRecordableSteps(deps: Deps, ability: Ability, decision: DecisionTable, steps: DecisionStepTable[]) {
+export async function listRecordableSteps(
+  deps: Deps,
+  ability: Ability,
+  decision: DecisionTable,
+  steps: DecisionStepTable[],
+) {
   const current = currentStep(steps)
   const stops: RecordableStep[] = []
   if (!current) return stops
   for (const step of currentRound(steps).filter(({place}) => place >= current.place)) {
-    const able = await listEligibleSignersSinceArrival(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
+    const able = await listEligibleSignersSinceArrival(
+      deps,
+      deps.db,
+      {...step, sinceOn: current.sinceOn},
+      deps.clock.today(),
+    )
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
     if (!canRecordPaperSignature(ability, decision, step)) break
     stops.push({step, able})
@@ -98,7 +108,12 @@ export async function listRecordableSteps(deps: Deps, ability: Ability, decision
 }
 
 /** Builds the widgets for choosing a step's signer. `named` maps each part to its form field name. */
-export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: RecordableStep, named: (part: string) => string) {
+export async function signerWidgets(
+  ctx: Ctx,
+  {db}: Deps,
+  {step, able}: RecordableStep,
+  named: (part: string) => string,
+) {
   const t = translatorFor(ctx)
   const earlier = await listPreviousSignerNames(db, ctx.state.caller.ability, step)
   const suggestions = earlier.filter((each) => !able.some(({name}) => isSameName(name, each)))
@@ -108,7 +123,10 @@ export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Recordab
     ...(capacity !== 'holder' && {help: `${mandate?.position ?? ''} ${t(`decision.capacity.${capacity}`)}`}),
   }))
   return {
-    [named('signer')]: {options: [...listed, {value: unlistedSignerOption, label: t('decision.paper.typed')}], optional: false},
+    [named('signer')]: {
+      options: [...listed, {value: unlistedSignerOption, label: t('decision.paper.typed')}],
+      optional: false,
+    },
     [named('signerName')]: {optional: false, suggestions},
     [named('signerCapacity')]: {optional: false},
   }
@@ -118,7 +136,8 @@ export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Recordab
  * Returns the preselected signer option: the only eligible signer, manual entry if there is none, or null if there are
  * several.
  */
-export const defaultSignerOption = (able: readonly EligibleSigner[]) => (able.length > 1 ? null : (able[0]?.id ?? unlistedSignerOption))
+export const defaultSignerOption = (able: readonly EligibleSigner[]) =>
+  able.length > 1 ? null : (able[0]?.id ?? unlistedSignerOption)
 
 const typedParts = ['signerName', 'signerCapacity', 'signerPost']
 

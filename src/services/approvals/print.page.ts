@@ -3,10 +3,10 @@
 
 import {qrPicture, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
-import {parseDecisionContent, currentRound, decisionPath, parseFrozenNames} from './decision.ts'
-import type {EligibleSigner} from './holders.ts'
-import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './paper.ts'
-import {type OfficeNames, formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
+import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './approval-request.ts'
+import {currentRound, decisionPath, parseDecisionContent, parseFrozenNames} from './decision.ts'
+import type {EligibleSigner} from './paper-signers.ts'
+import {blankNameLine, formatOfficePosition, type OfficeNames, signatureLines} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {

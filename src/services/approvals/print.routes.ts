@@ -3,19 +3,25 @@
 
 import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
-import {type DocumentNote, reconstructAppearance, type DocumentSheet, showCombinedDocuments, showWithAppearance} from '#services/documents'
+import {
+  type DocumentNote,
+  type DocumentSheet,
+  reconstructAppearance,
+  showCombinedDocuments,
+  showWithAppearance,
+} from '#services/documents'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import type {VisibleDecision} from './decision.page.ts'
-import {loadApprovalKinds, currentRound, decisionPath, parseFrozenNames} from './decision.ts'
-import {type EligibleSigner, listEligibleSigners} from './holders.ts'
+import {currentRound, decisionPath, loadApprovalKinds, parseFrozenNames} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {loadLetterhead, loadOfficeNames} from './office-names.ts'
+import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {requestPrintPage} from './print.page.ts'
 import {loadMaskedSteps} from './remarks.ts'
-import {loadMemorandumRequest, listPostDecisionNotes} from './request-forms.ts'
+import {listPostDecisionNotes, loadMemorandumRequest} from './request-forms.ts'
 import {buildSlipWarnings} from './request-warnings.ts'
-import {redactRequestForUser} from './secret-paper.ts'
-import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
+import {redactRequestForUser} from './secret-request.ts'
+import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
 import {isChangedBySigner} from './signed-original.ts'
 import {signedSnapshotOf} from './signed-snapshot.ts'
 import {pickLikelySigner} from './signers.ts'

@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Day} from '#thai'
-import {lockVisibleDecision, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {loadApprovalKind} from './decision.ts'
 import {redateMemorandumNumber} from './memorandum-number.ts'
 import {assertProposableOn, resolveProposalDate} from './proposal-day.ts'

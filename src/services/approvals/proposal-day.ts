@@ -3,8 +3,8 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
+import type {ApprovalKind, ApprovalRouting} from './approval-request.ts'
 import {listRecordDecisions} from './decision.store.ts'
-import type {ApprovalKind, ApprovalRouting} from './paper.ts'
 
 /** Returns the stated date of a proposal, or today. @throws Refusal invalid at `proposedOn` for a future date */
 export function resolveProposalDate({today}: Tx, {proposedOn}: Pick<ApprovalRouting, 'proposedOn'>): Day {

@@ -1,8 +1,8 @@
 import type {Translate} from '#core'
 import {field} from '#web'
 import {optionalText} from '#web/fields'
+import type {RouteTemplate} from './approval-request.ts'
 import {decisionPath} from './decision.ts'
-import type {RouteTemplate} from './paper.ts'
 
 export const proposedOnField = field.actDay({label: 'decision.date.field', help: 'decision.date.help', optional: true})
 

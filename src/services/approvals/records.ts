@@ -4,7 +4,7 @@
 import {canSome, type RecordKind, recordKinds} from '#core'
 import {decisionById, decisionTitles, selectReadableDecisionIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import {areRequestScansHidden, isSecretRequest} from './secret-paper.ts'
+import {areRequestScansHidden, isSecretRequest} from './secret-request.ts'
 
 export const records: Record<string, RecordKind> = {
   Decision: {

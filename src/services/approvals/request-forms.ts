@@ -7,33 +7,33 @@ import {hasDeparted} from '#services/accounts'
 import type {DocumentNote} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {comparisonPanels, loadSignerNotes} from '#services/from-paper'
-import {selectReadableIds, loadTimeline} from '#services/history'
+import {loadTimeline, selectReadableIds} from '#services/history'
 import {
   type Ctx,
   callout,
   type FormState,
   formGroup,
   idParam,
-  type Panel,
   loadRecordPanels,
+  type Panel,
   type Routes,
   type ShownForm,
   translatorFor,
 } from '#web'
+import type {ApprovalKind} from './approval-request.ts'
 import {markRequestRead} from './decision.actions.ts'
 import {decisionPage, type VisibleDecision} from './decision.page.ts'
-import {filterReadDecisionIds, isDecisionAboutAny, findVisibleDecision} from './decision.store.ts'
-import {loadApprovalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
-import {findSigningAuthority} from './entitled.ts'
-import {listEligibleSigners} from './holders.ts'
+import {filterReadDecisionIds, findVisibleDecision, isDecisionAboutAny} from './decision.store.ts'
+import {currentStep, decisionPath, decisionsPath, isIssuedState, loadApprovalKinds} from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
 import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
-import type {ApprovalKind} from './paper.ts'
+import {listEligibleSigners} from './paper-signers.ts'
 import {loadMaskedSteps} from './remarks.ts'
 import {requestWarnings} from './request-warnings.ts'
-import {redactRequestForUser} from './secret-paper.ts'
+import {redactRequestForUser} from './secret-request.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
+import {findSigningAuthority} from './signing-authority.ts'
 
 export const requestView = 'approvals/paper/show'
 
@@ -133,7 +133,9 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,
       subjectHref:
-        kind && subjects && (await isDecisionAboutAny(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
+        kind && subjects && (await isDecisionAboutAny(deps.db, decision.id, subjects))
+          ? kind.href(decision.subjectId)
+          : null,
       files: decision.readable
         ? await listFileViewsForUser(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
         : [],
@@ -160,7 +162,11 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   return {...page, refused, amend, differences, warnings, toSign, separateAnnex, summary}
 }
 
-export async function listPostDecisionNotes(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: VisibleDecision): Promise<DocumentNote[]> {
+export async function listPostDecisionNotes(
+  ctx: Ctx,
+  deps: Deps,
+  {matter, subjectId, state, readable}: VisibleDecision,
+): Promise<DocumentNote[]> {
   if (!readable || !isIssuedState(state)) return []
   return (await loadApprovalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }

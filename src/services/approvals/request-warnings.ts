@@ -2,9 +2,9 @@
 import {type Ability, type Caller, type Deps, listEnabledModules, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
 import type {VisibleDecision} from './decision.store.ts'
-import {loadApprovalKinds, decisionPath, readSignedDifferences} from './decision.ts'
-import {differencesNotice, listRequestDifferences, canSeeDifferences} from './differences.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {decisionPath, loadApprovalKinds, readSignedDifferences} from './decision.ts'
+import {canSeeDifferences, differencesNotice, listRequestDifferences} from './differences.ts'
+import {isSecretRequest} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
 
 type RecordWarning = {
@@ -41,7 +41,12 @@ declare module '#core' {
 }
 
 /** Returns the notice of how a request differs from the records, or null if they agree. */
-export async function buildRequestDifferencesNotice(deps: Deps, ability: Ability, decision: VisibleDecision, t: Translate) {
+export async function buildRequestDifferencesNotice(
+  deps: Deps,
+  ability: Ability,
+  decision: VisibleDecision,
+  t: Translate,
+) {
   const {id, state, version, toAmendSince, differences, isOwn} = decision
   const signed = toAmendSince && differences ? readSignedDifferences(differences) : []
   const found = state === 'open' ? await listRequestDifferences(deps, deps.db, decision) : signed
@@ -89,10 +94,17 @@ async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}
  * Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records.
  * @param stored the warnings that were stored when the request was decided
  */
-export async function buildSlipWarnings(deps: Deps, caller: Caller, decision: VisibleDecision, stored?: SignerWarnings) {
+export async function buildSlipWarnings(
+  deps: Deps,
+  caller: Caller,
+  decision: VisibleDecision,
+  stored?: SignerWarnings,
+) {
   if (stored) {
     const visible = await Promise.all(
-      listEnabledModules(deps, caller).map((module) => module.visibleWarnings?.(deps, caller.ability, stored.results) ?? []),
+      listEnabledModules(deps, caller).map(
+        (module) => module.visibleWarnings?.(deps, caller.ability, stored.results) ?? [],
+      ),
     )
     const results = [...visible.flat(), ...stored.results.filter(({result}) => !result)]
     return {warnings: await slipLines(deps, decision, {...stored, results}), isOutdated: false}

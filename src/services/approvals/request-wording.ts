@@ -2,9 +2,9 @@
 import type {Deps, Reader} from '#core'
 import {idPattern} from '#lib'
 import {type EditableDocument, rewordedBody} from '#services/documents'
+import type {ApprovalKind, ApprovalRequest} from './approval-request.ts'
 import {findOpenDecision} from './decision.store.ts'
 import {loadApprovalKinds} from './decision.ts'
-import type {ApprovalKind, ApprovalRequest} from './paper.ts'
 
 /** The name under which the wording editor knows the requests of a matter. */
 export const requestDocumentName = (matter: string): string => `${matter}-request`
@@ -15,7 +15,12 @@ export const requestDocumentName = (matter: string): string => `${matter}-reques
 type BuildOptions = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
 
 /** Builds a request from its record, in the office's wording. Returns null if there is no such record. */
-export async function buildApprovalRequest(db: Reader, kind: ApprovalKind, subjectId: string, drawing: BuildOptions = {}) {
+export async function buildApprovalRequest(
+  db: Reader,
+  kind: ApprovalKind,
+  subjectId: string,
+  drawing: BuildOptions = {},
+) {
   const drawn = await kind.draw(db, subjectId, drawing.names, drawing.isCopy)
   const body = drawn?.wording && (await rewordedBody(db, drawn.wording, subjectId, drawing))
   return drawn && body ? {...drawn, document: {...drawn.document, ...body}} : drawn

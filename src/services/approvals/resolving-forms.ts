@@ -1,8 +1,8 @@
 // Finds the forms that resolve a compliance result which depends on a signature.
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
-import {listRecordDecisions, findVisibleDecision, findOpenDecision, listDecisionSteps} from './decision.store.ts'
-import {loadApprovalKind, currentStep, decisionPath, isIssuedState} from './decision.ts'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
+import {currentStep, decisionPath, isIssuedState, loadApprovalKind} from './decision.ts'
 import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 
@@ -24,7 +24,11 @@ export async function findRequestForm(
 }
 
 /** Finds the form for the signature that a record waits for. */
-export async function findSignatureForm(subject: string, id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findSignatureForm(
+  subject: string,
+  id: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const request = await findOpenDecision(context.deps.db, subject, id)
   return request ? findRequestForm(request.id, context) : null
 }

@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {decisionPath} from './decision.ts'
 import {listUnresolvedRequestsByAuthor} from './inbox.store.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {isSecretRequest} from './secret-request.ts'
 
 /**
  * Lists a departing official's unresolved approval requests for the handover. A request belongs to the office and so

@@ -4,14 +4,14 @@ import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {listPaperEntries, withdrawSignatures} from '#services/from-paper'
 import {
-  listRecordDecisions,
   deleteLaterRounds,
-  lockVisibleDecision,
   listDecisionSteps,
+  listRecordDecisions,
+  lockVisibleDecision,
   updateDecision,
   updateDecisionStep,
 } from './decision.store.ts'
-import {loadApprovalKind, isIssuedState} from './decision.ts'
+import {isIssuedState, loadApprovalKind} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
@@ -25,7 +25,9 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
 export function withdrawableSignatures(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
   if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
   const done = steps.filter(({state}) => state === 'done')
-  return done.slice(done.findLastIndex((step) => step.onPaper === 0 || !canRecordPaperSignature(ability, decision, step)) + 1)
+  return done.slice(
+    done.findLastIndex((step) => step.onPaper === 0 || !canRecordPaperSignature(ability, decision, step)) + 1,
+  )
 }
 
 type Withdrawal = {stepId: string; reason: string; version: number}
@@ -35,7 +37,12 @@ type Withdrawal = {stepId: string; reason: string; version: number}
  * audit trail retains them.
  * @throws Refusal not-found, forbidden, invalid; conflict if a later action cannot be undone
  */
-export async function withdrawStepSignature(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Withdrawal): Promise<void> {
+export async function withdrawStepSignature(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {stepId, reason, version}: Withdrawal,
+): Promise<void> {
   const decision = await lockVisibleDecision(tx, id)
   if (decision.version !== version) throw conflict('decision.problem.movedOn')
   const steps = await listDecisionSteps(tx.db, id)
@@ -72,8 +79,10 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
-  if (isIssuedState(decision.state)) return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
+  if (isIssuedState(decision.state))
+    return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
   // The record may have been edited after the request was returned or rejected. Recording the signature again would put
   // those edits into effect.
-  if ((await findRequestTextDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
+  if ((await findRequestTextDifferences(deps, tx.db, decision))?.length !== 0)
+    throw conflict('decision.problem.editedSince')
 }

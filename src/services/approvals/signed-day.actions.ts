@@ -5,10 +5,16 @@ import type {Ability, Deps, Reader, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
-import {findVisibleDecision, lockDecision, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {listEligibleSigners} from './holders.ts'
+import {
+  findVisibleDecision,
+  listDecisionSteps,
+  lockDecision,
+  updateDecision,
+  updateDecisionStep,
+} from './decision.store.ts'
 import {withNameAsOf} from './office-names.ts'
-import {registerStepSignature, loadRequestStake} from './pen-signature.ts'
+import {loadRequestStake, registerStepSignature} from './paper-signature.ts'
+import {listEligibleSigners} from './paper-signers.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
@@ -54,6 +60,10 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
     reason,
   })
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  const signed = {signer: {name: step.signedByName ?? ''}, stake: await loadRequestStake(tx, deps, decision), field: 'signedOn'}
+  const signed = {
+    signer: {name: step.signedByName ?? ''},
+    stake: await loadRequestStake(tx, deps, decision),
+    field: 'signedOn',
+  }
   await registerStepSignature(tx, deps, decision, {...step, signedOn}, signed)
 }

@@ -1,18 +1,28 @@
 // Connects an approval request to the signed original of the document that was archived when it was approved.
 
 import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
-import {listDocumentEditions, findSignedOriginal, type OriginalRegistration, registerOriginal} from '#services/documents'
+import {
+  findSignedOriginal,
+  listDocumentEditions,
+  type OriginalRegistration,
+  registerOriginal,
+} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {findReadableRecordIds} from '#services/history'
-import {listRecordDecisions, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
-import {loadApprovalKind, loadApprovalKinds, isIssuedState} from './decision.ts'
-import type {ApprovalKind} from './paper.ts'
+import type {ApprovalKind} from './approval-request.ts'
+import {findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
+import {isIssuedState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
 import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
-export async function registerApprovedOriginal(tx: Tx, deps: Deps, decision: DecisionTable, registration: OriginalRegistration) {
+export async function registerApprovedOriginal(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  registration: OriginalRegistration,
+) {
   const {id, matter, subjectId, unitId} = decision
   const {printed: template} = await loadApprovalKind(deps.modules, matter)
   const record = {subject: 'Decision', subjectId: id, unitId}
@@ -24,8 +34,12 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
   const {id, state, matter, subject, subjectId} = decision
   if (!isIssuedState(state)) return isSupersededBySigner(decision)
   if (!kind?.printed) return (await kind?.isChangedBySigner?.(db, subjectId)) ?? false
-  const next = (await listRecordDecisions(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
-  const edition = (await listDocumentEditions(db, kind.printed.name, subjectId)).findLast((each) => !next || each.id < next.id)
+  const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
+    (each) => each.matter === matter && each.id > id,
+  )
+  const edition = (await listDocumentEditions(db, kind.printed.name, subjectId)).findLast(
+    (each) => !next || each.id < next.id,
+  )
   return Boolean(edition && (await findSignedOriginal(db, edition.id))?.signerChanges)
 }
 
@@ -43,7 +57,9 @@ export const signedScans: NonNullable<Module['signedScans']> = async (deps, abil
   if (!decision || !isIssuedState(decision.state)) return []
   const last = (await listDecisionSteps(deps.db, decision.id)).findLast(({state}) => state === 'done')
   const mayRead = (await findVisibleDecision(deps.db, ability, decision.id))?.readable
-  const own = mayRead ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id: decision.id}, translator('th')) : []
+  const own = mayRead
+    ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id: decision.id}, translator('th'))
+    : []
   const scans = [
     // Scans uploaded before the final signature was recorded do not show that signature.
     ...own.filter(({at}) => at >= (last?.recordedAt ?? '')),
@@ -61,5 +77,7 @@ async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTab
   const entries = await listPaperEntries(deps.db, record)
   const entry = entries.findLast((each) => each.doneOn === decision.closedOn && each.signer === signer)
   if (!entry || (await findReadableRecordIds(deps, ability, [entry])).size === 0) return []
-  return (await listFileViewsForUser(deps, ability, record, translator('th'))).filter(({id}) => parseScanIds(entry).includes(id))
+  return (await listFileViewsForUser(deps, ability, record, translator('th'))).filter(({id}) =>
+    parseScanIds(entry).includes(id),
+  )
 }

@@ -6,13 +6,13 @@ import {copyFiles, filesOfRecord, nullIfUnreadable, readFilesAsUploads} from '#s
 import {type DocumentInterests, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {lockVisibleDecision, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {loadApprovalKind, currentStep, parseFrozenNames} from './decision.ts'
-import {listEligibleSigners} from './holders.ts'
+import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {currentStep, loadApprovalKind, parseFrozenNames} from './decision.ts'
 import {withNameAsOf} from './office-names.ts'
 import {type PaperSignatureInput, recordPaperSignatures, unlistedSignerOption} from './on-paper.actions.ts'
-import {loadRequestStake} from './pen-signature.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {loadRequestStake} from './paper-signature.ts'
+import {listEligibleSigners} from './paper-signers.ts'
+import {isSecretRequest} from './secret-request.ts'
 import {findPaperApprovalStep} from './signed-day.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -33,7 +33,12 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
 }
 
 /** Returns a stored approval as the input of the form that records signatures from paper. */
-async function toPaperSignatureInput({db}: Tx, deps: Deps, step: DecisionStepTable, signedOn: Day): Promise<PaperSignatureInput> {
+async function toPaperSignatureInput(
+  {db}: Tx,
+  deps: Deps,
+  step: DecisionStepTable,
+  signedOn: Day,
+): Promise<PaperSignatureInput> {
   const {signedBy, signedByName, capacity, words} = step
   const answer = {outcome: 'approve', words, returnTo: null, signedOn} as const
   for (const holder of await listEligibleSigners(deps, db, step, signedOn)) {
@@ -50,7 +55,12 @@ async function toPaperSignatureInput({db}: Tx, deps: Deps, step: DecisionStepTab
  * The input for copying a withdrawn approval to a new request. `scan` replaces the withdrawn approval's scans. `facts`
  * are shown to the second person, who may have no access to the draft.
  */
-type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null; facts: NonNullable<DocumentInterests['facts']>}
+type Repetition = {
+  withdrawnId: string
+  requestId: string
+  scan: Upload | null
+  facts: NonNullable<DocumentInterests['facts']>
+}
 
 /**
  * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes every
@@ -72,7 +82,10 @@ export async function repeatPaperApproval(
   // the form.
   if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await listDecisionSteps(tx.db, requestId)))
-  const names = JSON.stringify({...parseFrozenNames(request), signedRequestId: getSignedRequestId(withdrawn) ?? withdrawnId})
+  const names = JSON.stringify({
+    ...parseFrozenNames(request),
+    signedRequestId: getSignedRequestId(withdrawn) ?? withdrawnId,
+  })
   await updateDecision(tx.db, request, {names, proposedOn: withdrawn.proposedOn})
   await updateDecisionStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 

@@ -2,9 +2,9 @@
 // acting on their behalf.
 import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
-import {type EligibleSigner, listEligibleSigners} from './holders.ts'
-import {withNameAsOf, loadOfficeNames} from './office-names.ts'
-import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
+import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
+import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
 
 /**
  * A possible signer of a document. `id` identifies the signer in a form. If the office's holder is unknown, the name in
@@ -49,7 +49,13 @@ export function pickLikelySigner(candidates: readonly EligibleSigner[]): Eligibl
 }
 
 /** The name to print above an office's post. Null if it is not known, or somebody acts in the holder's place that day. */
-export async function findOfficeHolderName(deps: Deps, db: Reader, office: Office, unitId: string, day = deps.clock.today()) {
+export async function findOfficeHolderName(
+  deps: Deps,
+  db: Reader,
+  office: Office,
+  unitId: string,
+  day = deps.clock.today(),
+) {
   const signer = pickLikelySigner(
     await listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
   )

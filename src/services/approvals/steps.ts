@@ -4,7 +4,7 @@ import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {updateDecisionStep} from './decision.store.ts'
-import {listEligibleSigners} from './holders.ts'
+import {listEligibleSigners} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** Builds the common fields of an approval request's audit event. */

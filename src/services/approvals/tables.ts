@@ -1,6 +1,6 @@
 import type {MandateKind, Office} from '#core'
 import type {Json} from '#lib'
-import type {ApprovalEndState, RequestedAct} from './paper.ts'
+import type {ApprovalEndState, RequestedAct} from './approval-request.ts'
 
 declare module '#core' {
   interface Database {

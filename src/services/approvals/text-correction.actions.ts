@@ -1,11 +1,11 @@
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Alert, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
 import {conflict, type Message} from '#lib'
-import {type PaperRecordTable, replacePaperEntry, assertNoPendingComparison} from '#services/from-paper'
+import {assertNoPendingComparison, type PaperRecordTable, replacePaperEntry} from '#services/from-paper'
 import {describeChangedFields} from '#services/history'
 import {archiveCorrectedApproval, requireEarlierApproval} from './approved-earlier.ts'
 import {updateDecision} from './decision.store.ts'
-import {loadApprovalKind, hashRequestContent, parseFrozenNames} from './decision.ts'
+import {hashRequestContent, loadApprovalKind, parseFrozenNames} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -49,7 +49,11 @@ export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecord
  * Returns the paper entry from which a record's text was copied.
  * @throws Refusal conflict if the text did not come from paper
  */
-export async function requireTranscriptionEntry(db: Reader, correction: TextCorrection, id: string): Promise<TranscriptionEntry> {
+export async function requireTranscriptionEntry(
+  db: Reader,
+  correction: TextCorrection,
+  id: string,
+): Promise<TranscriptionEntry> {
   const entry = await correction.entryOf(db, id)
   if (!entry) throw conflict('textCorrection.problem.notFromPaper')
   return entry

@@ -1,7 +1,7 @@
 // Reuses a draft's edit forms under `<record>/correction`, to correct a text that was copied from a signed document.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {type PaperRecordTable, loadPaperAct, assertNoPendingComparison} from '#services/from-paper'
+import {assertNoPendingComparison, loadPaperAct, type PaperRecordTable} from '#services/from-paper'
 import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
 import {correctTranscribedText, requireTranscriptionEntry, type TextCorrection} from './text-correction.actions.ts'
 

@@ -6,11 +6,11 @@ import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {problemAt} from '#web/fields'
+import type {ApprovalKind, ApprovalRouting} from './approval-request.ts'
 import type {paperApprovalFields} from './approved-earlier.ts'
 import {decisionStateBadge} from './decision.page.ts'
 import {listRecordDecisions} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import type {ApprovalKind, ApprovalRouting} from './paper.ts'
 
 /**
  * The input for submitting a yearly document. `earlier` holds the signature details if it was already signed on paper.

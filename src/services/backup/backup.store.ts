@@ -74,7 +74,8 @@ export const keyCopiedEvent = 'backup.key.copied'
 
 /** Whether an administrator has said that the key file was copied to another place. */
 export const isKeyCopied = async (db: Reader): Promise<boolean> =>
-  (await db.selectFrom('event').select('id').where('type', '=', keyCopiedEvent).limit(1).executeTakeFirst()) !== undefined
+  (await db.selectFrom('event').select('id').where('type', '=', keyCopiedEvent).limit(1).executeTakeFirst()) !==
+  undefined
 
 export const hasAnyOfficial = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('official').select('id').limit(1).executeTakeFirst()) !== undefined

@@ -2,7 +2,7 @@
 
 import {mkdir} from 'node:fs/promises'
 import {join, resolve} from 'node:path'
-import {type Deps, databaseSize, inSnapshot, type RawRow, listAppliedMigrations, readSchemaLines} from '#core'
+import {type Deps, databaseSize, inSnapshot, listAppliedMigrations, type RawRow, readSchemaLines} from '#core'
 import {createNumberedFile, isRootFolder, type Keys, replaceFile} from '#lib'
 import {totalAttachmentBytes} from './backup.store.ts'
 import type {BackupProgressListener} from './progress.ts'
@@ -32,7 +32,11 @@ export const decodeBackupValue = (value: unknown): unknown =>
 type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'>
 
 /** Writes a backup to a path. An existing file is overwritten, so check it with `isEarlierBackup` first. */
-export async function makeBackup(deps: BackupDeps, path: string, onProgress?: BackupProgressListener): Promise<BackupResult> {
+export async function makeBackup(
+  deps: BackupDeps,
+  path: string,
+  onProgress?: BackupProgressListener,
+): Promise<BackupResult> {
   const file = resolve(path)
   return {file, ...(await replaceFile(file, (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress)))}
 }

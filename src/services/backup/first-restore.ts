@@ -1,12 +1,20 @@
 // Restores a backup into an empty installation during initial setup.
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Caller, type Deps, isTableAccessDenied, isRestoring, DatabaseNotEmptyError, openDatabase, rebuildDatabase} from '#core'
+import {
+  type Caller,
+  DatabaseNotEmptyError,
+  type Deps,
+  isRestoring,
+  isTableAccessDenied,
+  openDatabase,
+  rebuildDatabase,
+} from '#core'
 import {conflict, invalidField} from '#lib'
-import {hasAnyAccount, confirmSetupCode} from '#services/accounts'
-import {isAnyJobRunning, hasAnyOfficial} from './backup.store.ts'
+import {confirmSetupCode, hasAnyAccount} from '#services/accounts'
+import {hasAnyOfficial, isAnyJobRunning} from './backup.store.ts'
 import type {BackupHeader} from './backup.ts'
 import type {BackupProgressListener} from './progress.ts'
-import {verifyRestorable, type RestoreResult, restoreBackup, classifyRestoreError} from './restore.ts'
+import {classifyRestoreError, type RestoreResult, restoreBackup, verifyRestorable} from './restore.ts'
 import {withRestoreProgress} from './while-restoring.ts'
 
 /**
@@ -22,7 +30,11 @@ export async function restoreDuringSetup(
   return withRestoreProgress(deps, (onProgress) => replaceInstallation(deps, file, onProgress))
 }
 
-async function replaceInstallation(deps: Deps, file: string, onProgress: BackupProgressListener): Promise<RestoreResult> {
+async function replaceInstallation(
+  deps: Deps,
+  file: string,
+  onProgress: BackupProgressListener,
+): Promise<RestoreResult> {
   const verifiedHead = await validateBackupFile(deps, file, onProgress)
   const {migrationDatabaseUrl} = deps.config
   const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
@@ -57,10 +69,17 @@ async function isUnused({db, clock}: Deps): Promise<boolean> {
 }
 
 /** Validates the whole file first, so that no table is dropped for a backup that cannot be used. */
-async function validateBackupFile({db, keys, config}: Deps, file: string, onProgress: BackupProgressListener): Promise<BackupHeader> {
+async function validateBackupFile(
+  {db, keys, config}: Deps,
+  file: string,
+  onProgress: BackupProgressListener,
+): Promise<BackupHeader> {
   try {
     return await verifyRestorable(db, keys, file, onProgress)
   } catch (error) {
-    throw invalidField('file', `backup.problem.${classifyRestoreError(error) ?? 'noFile'}`, {file, secret: config.secretFile})
+    throw invalidField('file', `backup.problem.${classifyRestoreError(error) ?? 'noFile'}`, {
+      file,
+      secret: config.secretFile,
+    })
   }
 }

@@ -1,7 +1,7 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
 import {runBackupJob} from './backup.job.ts'
-import {backupSubject, selectBackupIds, makeBackupJob} from './backup.store.ts'
+import {backupSubject, makeBackupJob, selectBackupIds} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
 declare module '#core' {
@@ -11,11 +11,17 @@ declare module '#core' {
 }
 
 export {recordBackup} from './backup.job.ts'
-export {findFirstEventTime, isKeyCopied, findLastBackupTime, makeBackupJob, recordedBackupFiles} from './backup.store.ts'
+export {
+  findFirstEventTime,
+  findLastBackupTime,
+  isKeyCopied,
+  makeBackupJob,
+  recordedBackupFiles,
+} from './backup.store.ts'
 export {makeBackup} from './backup.ts'
 export {isEarlierBackup} from './existing-files.ts'
 export {type BackupProgressListener, formatBackupProgress} from './progress.ts'
-export {restoreBackup, classifyRestoreError} from './restore.ts'
+export {classifyRestoreError, restoreBackup} from './restore.ts'
 export {backUpBeforeUpgrade} from './upgrade-copy.ts'
 export {refuseWhileRestoring} from './while-restoring.ts'
 

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {hasAnyAccount, addLanguageToPath, buildPublicFormView} from '#services/accounts'
+import {addLanguageToPath, buildPublicFormView, hasAnyAccount} from '#services/accounts'
 import {field, formGroup, type Routes, translatorFor} from '#web'
 
 const path = '/setup/restore'

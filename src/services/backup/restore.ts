@@ -1,9 +1,17 @@
 // Restores a backup into an empty database of either supported engine.
 import type {Kysely} from 'kysely'
-import {type Database, LaterVersionError, DatabaseNotEmptyError, pendingMigrations, type RebuildOptions, rebuildDatabase, readSchemaLines} from '#core'
+import {
+  type Database,
+  DatabaseNotEmptyError,
+  LaterVersionError,
+  pendingMigrations,
+  type RebuildOptions,
+  readSchemaLines,
+  rebuildDatabase,
+} from '#core'
 import type {Keys} from '#lib'
 import {dropRestoredUnsentMail} from '#services/mail'
-import {checkBackup, decodeBackupValue, type BackupHeader, type BackupChunk} from './backup.ts'
+import {type BackupChunk, type BackupHeader, checkBackup, decodeBackupValue} from './backup.ts'
 import type {BackupProgressListener} from './progress.ts'
 import {DamagedBackup, ForeignBackup, readEncryptedBackup} from './sealed-file.ts'
 
@@ -32,14 +40,21 @@ export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  {isUnused = async () => (await readSchemaLines(db)).length === 0, onProgress, verifiedHead, ...options}: RestoreOptions = {},
+  {
+    isUnused = async () => (await readSchemaLines(db)).length === 0,
+    onProgress,
+    verifiedHead,
+    ...options
+  }: RestoreOptions = {},
 ): Promise<RestoreResult> {
   const {madeAt, migrations} = verifiedHead ?? (await verifyRestorable(db, keys, file, onProgress))
   const counted = {records: 0, attachments: 0}
   async function* pieces() {
     // Migrations may have queued jobs in the new tables; the backup has its own.
     await db.deleteFrom('job').execute()
-    for await (const text of readEncryptedBackup(file, keys, (fraction) => onProgress?.({step: 'restoring', fraction}))) {
+    for await (const text of readEncryptedBackup(file, keys, (fraction) =>
+      onProgress?.({step: 'restoring', fraction}),
+    )) {
       const {table, columns, rows} = JSON.parse(text) as Partial<BackupChunk>
       if (!table || !columns || !rows) continue
       const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, decodeBackupValue(row[at])])))
@@ -59,7 +74,12 @@ export async function restoreBackup(
  * Verifies that a backup is intact and not from a later release, and returns its header. The whole file is read, so
  * that problems are found before anything is written.
  */
-export async function verifyRestorable(db: Kysely<Database>, keys: Keys, file: string, onProgress?: BackupProgressListener): Promise<BackupHeader> {
+export async function verifyRestorable(
+  db: Kysely<Database>,
+  keys: Keys,
+  file: string,
+  onProgress?: BackupProgressListener,
+): Promise<BackupHeader> {
   const found = await checkBackup(file, keys, onProgress)
   await pendingMigrations(db, found.migrations)
   return found

@@ -5,7 +5,8 @@ import type {Day} from '#thai'
  * Returns the file name suffix of a day's nth backup. The first has none, and the underscore makes later backups sort
  * after it.
  */
-export const backupNumberSuffix = (number: number): string => (number === 1 ? '' : `_${String(number).padStart(2, '0')}`)
+export const backupNumberSuffix = (number: number): string =>
+  number === 1 ? '' : `_${String(number).padStart(2, '0')}`
 
 export const dailyBackupName = (day: Day, number: number): string => `mukda-${day}${backupNumberSuffix(number)}.backup`
 

@@ -8,7 +8,10 @@ import {type BackupProgress, type BackupProgressListener, formatBackupProgress} 
 const runningRestores = new WeakMap<Deps, BackupProgress>()
 
 /** Runs a restore. Until the restore ends, `refuseWhileRestoring` answers requests with its progress. */
-export function withRestoreProgress<T>(deps: Deps, restore: (onProgress: BackupProgressListener) => Promise<T>): Promise<T> {
+export function withRestoreProgress<T>(
+  deps: Deps,
+  restore: (onProgress: BackupProgressListener) => Promise<T>,
+): Promise<T> {
   return restore((progress) => runningRestores.set(deps, progress)).finally(() => runningRestores.delete(deps))
 }
 
@@ -23,7 +26,9 @@ export function refuseWhileRestoring(deps: Deps): Middleware {
   async function check() {
     // Accounts are checked before the restore flag. In the other order, the account found could come from a restore
     // that has just started.
-    const isInUse = await hasAnyAccount(deps.db).catch((error) => (isMissingTableError(error) ? false : Promise.reject(error)))
+    const isInUse = await hasAnyAccount(deps.db).catch((error) =>
+      isMissingTableError(error) ? false : Promise.reject(error),
+    )
     if (await isRestoring(deps.db)) throw new Refusal('busy', {key: 'backup.underWay'})
     if (isInUse) trustedUntil = performance.now() + recheckMs
   }

@@ -2,7 +2,7 @@
 import {can, type Deps, transact, translator} from '#core'
 import {accountById, findAccountActor} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
-import {loadMailAddresses, isMailEnabled, mailLink, queueMail} from '#services/mail'
+import {isMailEnabled, loadMailAddresses, mailLink, queueMail} from '#services/mail'
 import {weekdayOf} from '#thai'
 import type {Panel} from '#web'
 import {briefingPage} from './briefing.page.ts'

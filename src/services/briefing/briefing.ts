@@ -92,7 +92,8 @@ export function fitBriefingToPage(news: readonly BriefingContribution[], t: Tran
   for (const {line, at, lines, count} of interleave(
     sections.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
   )) {
-    const needs = (estimateWidth(line.short) > maxLettersPerLine ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
+    const needs =
+      (estimateWidth(line.short) > maxLettersPerLine ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
     if (needs > remaining || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
     remaining -= needs
     shown.add(line)

@@ -2,10 +2,10 @@
 // overdue work, the highest risks and the week's meetings.
 import {can, type Module} from '#core'
 import {isMailEnabled} from '#services/mail'
-import {mailBriefing, briefingSubscriptionPanel} from './briefing.mail.ts'
+import {briefingSubscriptionPanel, mailBriefing} from './briefing.mail.ts'
 
-export {literalMessage, type BriefingContribution, buildOverdueByAgency, maxBriefingLines} from './briefing.ts'
-export {cardIfUnrecorded, type OverviewCard, buildOverviewCard, unrecordedCard} from './overview.ts'
+export {type BriefingContribution, buildOverdueByAgency, literalMessage, maxBriefingLines} from './briefing.ts'
+export {buildOverviewCard, cardIfUnrecorded, type OverviewCard, unrecordedCard} from './overview.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -30,7 +30,10 @@ export const briefing: Module = {
     },
   ],
   panels: async (deps, caller, {subject, id}) =>
-    subject === 'Account' && id === caller.actor.accountId && isMailEnabled(deps) && can(caller.ability, 'read', 'Monday', {})
+    subject === 'Account' &&
+    id === caller.actor.accountId &&
+    isMailEnabled(deps) &&
+    can(caller.ability, 'read', 'Monday', {})
       ? [await briefingSubscriptionPanel(deps, id)]
       : [],
   jobs: {'monday.mail': mailBriefing},

@@ -1,7 +1,7 @@
 // The cards that modules contribute to the province overview. Each module's own overview page starts with the same
 // cards.
 import {type Caller, type Deps, listEnabledModules, type Reader, type Translate} from '#core'
-import {type RecordSource, findUnrecordedPeriod} from '#services/settings'
+import {findUnrecordedPeriod, type RecordSource} from '#services/settings'
 import type {PageReader} from '#web'
 import type {Chart} from '#web/charts'
 

@@ -1,7 +1,14 @@
 import {hash} from 'node:crypto'
-import {awaitBriefly, type Caller, type Deps, type Module, listEnabledModules, transact} from '#core'
+import {awaitBriefly, type Caller, type Deps, listEnabledModules, type Module, transact} from '#core'
 import {hashToken, notFound} from '#lib'
-import {accountById, buildAccountActor, requireSignedInAccount, publicUrl, buildRefusalNotice, wasSeenRecently} from '#services/accounts'
+import {
+  accountById,
+  buildAccountActor,
+  buildRefusalNotice,
+  publicUrl,
+  requireSignedInAccount,
+  wasSeenRecently,
+} from '#services/accounts'
 import {collectTasks, filterActionableTasks} from '#services/tasks'
 import {addDays, formatInstant} from '#thai'
 import {
@@ -19,7 +26,6 @@ import type {CalendarEntry, CalendarRange} from './entry.ts'
 import {createCalendarFeed, revokeCalendarFeed} from './feed.actions.ts'
 import {feedByToken, findAccountFeed, recordFeedUse} from './feed.store.ts'
 import {formatIcsFeed} from './ics.ts'
-
 
 const daysBack = 90
 const daysAhead = 400
@@ -67,7 +73,8 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     model: (_, {state}, ctx) => feedPage(ctx, deps, state),
     // This uses `handle` instead of `run`, so that a duplicate submission is reported: the link cannot be shown a
     // second time.
-    handle: ({id}, _, {version, ctx}) => transact(deps, callerWithSubmission(ctx), (tx) => createCalendarFeed(tx, id, version)),
+    handle: ({id}, _, {version, ctx}) =>
+      transact(deps, callerWithSubmission(ctx), (tx) => createCalendarFeed(tx, id, version)),
     async respond({token}, _, ctx) {
       const link = `${publicUrl(ctx, deps)}/calendar/${token}.ics`
       show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, initialFormState, link))

@@ -23,7 +23,8 @@ declare module '#core' {
 
 const feeds = (db: Reader) => db.selectFrom('calendarFeed').selectAll()
 
-export const findAccountFeed = (db: Reader, accountId: string) => feeds(db).where('accountId', '=', accountId).executeTakeFirst()
+export const findAccountFeed = (db: Reader, accountId: string) =>
+  feeds(db).where('accountId', '=', accountId).executeTakeFirst()
 
 export const feedByToken = (db: Reader, tokenHash: string) =>
   feeds(db).where('tokenHash', '=', tokenHash).executeTakeFirst()

@@ -2,10 +2,16 @@
 import {extname} from 'node:path'
 import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
-import {type Enclosure, toSafeFileName, isSecretEnclosure} from '#services/documents'
+import {type Enclosure, isSecretEnclosure, toSafeFileName} from '#services/documents'
 import {fileById, readFileName} from '#services/files'
 import {maxMailBytes} from '#services/mail'
-import {type Attachment, type AttachmentCache, buildEnclosureAttachment, numberedTitle, loadStoredAttachment} from './attachments.ts'
+import {
+  type Attachment,
+  type AttachmentCache,
+  buildEnclosureAttachment,
+  loadStoredAttachment,
+  numberedTitle,
+} from './attachments.ts'
 import type {DispatchContent} from './dispatch.ts'
 
 type NoScanReason = 'unarchived' | 'private' | 'missing' | 'redacted' | 'large' | 'unreadable'
@@ -59,14 +65,19 @@ async function planDocuments(deps: Deps, content: DispatchContent, cache: Attach
 }
 
 /** Makes all attachments of one mail. @throws Refusal conflict: a necessary file is too large or unreadable */
-export async function buildMailAttachments(deps: Deps, content: DispatchContent, cache: AttachmentCache): Promise<Attachment[]> {
+export async function buildMailAttachments(
+  deps: Deps,
+  content: DispatchContent,
+  cache: AttachmentCache,
+): Promise<Attachment[]> {
   if (storedBytes(content) > maxMailBytes) throw conflict('dispatch.problem.large')
   const attachments: Attachment[] = []
   for (const planned of await planDocuments(deps, content, cache)) {
     const {enclosure, scan} = planned
     if (needsNewScan(planned)) throw conflict('dispatch.problem.scanNeeded')
     if (typeof scan !== 'string') attachments.push(scan)
-    if (typeof scan === 'string' || !isChanged(planned)) attachments.push(await buildEnclosureAttachment(deps, enclosure, cache))
+    if (typeof scan === 'string' || !isChanged(planned))
+      attachments.push(await buildEnclosureAttachment(deps, enclosure, cache))
   }
   for (const file of content.files ?? []) {
     const attachment = await loadStoredAttachment(deps, file, cache)

@@ -1,7 +1,13 @@
 // Makes the files that are attached to a mail: PDFs where LibreOffice can make them, and otherwise Word files.
 import type {Deps} from '#core'
-import {type Enclosure, convertEnclosureToWord, toSafeFileName, wordMediaType, serialiseSheet} from '#services/documents'
-import {type FileTable, readFileName, nullIfUnreadable, readWholeFile} from '#services/files'
+import {
+  convertEnclosureToWord,
+  type Enclosure,
+  serialiseSheet,
+  toSafeFileName,
+  wordMediaType,
+} from '#services/documents'
+import {type FileTable, nullIfUnreadable, readFileName, readWholeFile} from '#services/files'
 
 export type Attachment = {name: string; type: string; bytes: Buffer}
 
@@ -53,7 +59,11 @@ export async function convertEnclosures(
  * Returns an enclosure as an attachment: the cached PDF of exactly this content if there is one, and otherwise a Word
  * file.
  */
-export async function buildEnclosureAttachment(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
+export async function buildEnclosureAttachment(
+  deps: Deps,
+  enclosure: Enclosure,
+  cache: AttachmentCache,
+): Promise<Attachment> {
   const key = cacheKey(enclosure)
   const name = toSafeFileName(numberedTitle(enclosure))
   const attachment = cache.get(key) ?? {name, type: wordMediaType, bytes: await convertEnclosureToWord(deps, enclosure)}

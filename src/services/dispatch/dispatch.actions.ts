@@ -15,12 +15,12 @@ import {
 import {findAccountActor} from '#services/accounts'
 import {buildIcsInvitation} from '#services/calendar'
 import {scheduleJob} from '#services/jobs'
-import {loadMailAddresses, isMailEnabled, mailLink, queueMail, cancelQueuedMail} from '#services/mail'
+import {cancelQueuedMail, isMailEnabled, loadMailAddresses, mailLink, queueMail} from '#services/mail'
 import {buildMailAttachments, removeSecretEnclosures} from './attachment-plan.ts'
 import {type AttachmentCache, convertEnclosures} from './attachments.ts'
-import {type Delivery, listRecordDeliveries, insertDispatch, updateDispatchStatus} from './dispatch.store.ts'
-import {type DispatchContent, dispatchTrackingJob, type DispatchRecordRef, type OutgoingDocument} from './dispatch.ts'
-import {loadDispatchSource, listOutgoingDocuments} from './outgoing.ts'
+import {type Delivery, insertDispatch, listRecordDeliveries, updateDispatchStatus} from './dispatch.store.ts'
+import {type DispatchContent, type DispatchRecordRef, dispatchTrackingJob, type OutgoingDocument} from './dispatch.ts'
+import {listOutgoingDocuments, loadDispatchSource} from './outgoing.ts'
 
 const thai = translator('th')
 const maxEnteredAddresses = 30
@@ -30,7 +30,12 @@ const maxEnteredAddresses = 30
  * @throws Refusal not-found if it is not issued or the caller may not send it; conflict if it is confidential or can no
  * longer be sent
  */
-export async function requireSendableDocument(deps: Deps, caller: Caller, of: DispatchRecordRef, name: string): Promise<OutgoingDocument> {
+export async function requireSendableDocument(
+  deps: Deps,
+  caller: Caller,
+  of: DispatchRecordRef,
+  name: string,
+): Promise<OutgoingDocument> {
   const documents = isMailEnabled(deps) && idPattern.test(of.id) ? await listOutgoingDocuments(deps, caller, of) : []
   const paper = documents.find((each) => each.name === name)
   if (!paper) throw notFound()
@@ -40,8 +45,10 @@ export async function requireSendableDocument(deps: Deps, caller: Caller, of: Di
 }
 
 /** A version stamp of what the sender saw: the edition, and how often the document had been sent. */
-export const dispatchVersionStamp = ({name, label, edition}: OutgoingDocument, deliveries: readonly Delivery[]): string =>
-  `${label} ${edition} ${deliveries.filter(({paper}) => paper === name).length}`
+export const dispatchVersionStamp = (
+  {name, label, edition}: OutgoingDocument,
+  deliveries: readonly Delivery[],
+): string => `${label} ${edition} ${deliveries.filter(({paper}) => paper === name).length}`
 
 type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
 type Addressee = {name: string; address: string; accountId: string | null; content: DispatchContent}
@@ -116,9 +123,15 @@ export async function sendDocumentByMail(
  * Loads one delivery of a document that the caller may send.
  * @throws Refusal not-found
  */
-export async function requireDelivery(deps: Deps, caller: Caller, of: DispatchRecordRef, id: string): Promise<Delivery> {
+export async function requireDelivery(
+  deps: Deps,
+  caller: Caller,
+  of: DispatchRecordRef,
+  id: string,
+): Promise<Delivery> {
   const delivery = (await listRecordDeliveries(deps.db, of)).find((each) => each.id === id)
-  if (!delivery || !(await listOutgoingDocuments(deps, caller, of)).some(({name}) => name === delivery.paper)) throw notFound()
+  if (!delivery || !(await listOutgoingDocuments(deps, caller, of)).some(({name}) => name === delivery.paper))
+    throw notFound()
   return delivery
 }
 
@@ -136,7 +149,11 @@ export async function withdrawDispatch(tx: Tx, deps: Deps, {id, subject, subject
   tx.record({type: 'dispatch.mail.withdrawn', subject, subjectId, unitId, before, reason})
 }
 
-async function resolveAddressees(deps: Deps, paper: OutgoingDocument, {accounts, addresses}: DispatchInput): Promise<Addressee[]> {
+async function resolveAddressees(
+  deps: Deps,
+  paper: OutgoingDocument,
+  {accounts, addresses}: DispatchInput,
+): Promise<Addressee[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string, values = {}) =>
     problems.push({field, message: {key: `dispatch.problem.${key}`, values}})

@@ -5,8 +5,14 @@ import {findReadableRecordIds} from '#services/history'
 import type {ReadTasks} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {callout, type PanelLoader} from '#web'
-import {type Delivery, listRecordDeliveries, isQueuedOrSent, getDeliveryStatus, listUndeliveredDispatches} from './dispatch.store.ts'
-import {dispatchPath, type OutgoingDocument, dispatchWithdrawalPath} from './dispatch.ts'
+import {
+  type Delivery,
+  getDeliveryStatus,
+  isQueuedOrSent,
+  listRecordDeliveries,
+  listUndeliveredDispatches,
+} from './dispatch.store.ts'
+import {dispatchPath, dispatchWithdrawalPath, type OutgoingDocument} from './dispatch.ts'
 import {listOutgoingDocuments} from './outgoing.ts'
 
 const tones = {waiting: 'info', sent: 'good', failed: 'attention', withdrawn: 'neutral'}
@@ -17,7 +23,9 @@ export const isDeliveryOfEdition = (delivery: Delivery, {label, edition}: Outgoi
 /** The last mail to each recipient of a document. */
 export const lastDeliveries = (deliveries: readonly Delivery[], {name}: OutgoingDocument): Delivery[] => [
   ...new Map(
-    deliveries.filter(({paper}) => paper === name).map((delivery) => [delivery.accountId ?? delivery.recipient, delivery]),
+    deliveries
+      .filter(({paper}) => paper === name)
+      .map((delivery) => [delivery.accountId ?? delivery.recipient, delivery]),
   ).values(),
 ]
 
@@ -43,14 +51,19 @@ export function deliveryRow(delivery: Delivery, t: Translate) {
 }
 
 export const dispatchPanels: PanelLoader = async (deps, caller, of, lang) => {
-  const [all, deliveries] = await Promise.all([listOutgoingDocuments(deps, caller, of), listRecordDeliveries(deps.db, of)])
+  const [all, deliveries] = await Promise.all([
+    listOutgoingDocuments(deps, caller, of),
+    listRecordDeliveries(deps.db, of),
+  ])
   const documents = all.filter(({over, name}) => !over || deliveries.some(({paper}) => paper === name))
   if (documents.length === 0) return []
   const t = translator(lang)
   const rows = documents.map((paper) => {
     const last = lastDeliveries(deliveries, paper)
     const behind = last.filter((delivery) => isQueuedOrSent(delivery) && !isDeliveryOfEdition(delivery, paper)).length
-    const sent = last.filter((delivery) => getDeliveryStatus(delivery) === 'sent' && isDeliveryOfEdition(delivery, paper)).length
+    const sent = last.filter(
+      (delivery) => getDeliveryStatus(delivery) === 'sent' && isDeliveryOfEdition(delivery, paper),
+    ).length
     return {
       label: paper.label,
       secret: paper.secret ?? false,
@@ -71,12 +84,16 @@ const delayWarningMs = 3_600_000
 export const dispatchTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
   const ago = (ms: number) => addMs(clock.now(), -ms)
   const deliveries = (await listUndeliveredDispatches(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
-    (delivery) => getDeliveryStatus(delivery) === 'failed' || (getDeliveryStatus(delivery) === 'waiting' && delivery.recordedAt < ago(delayWarningMs)),
+    (delivery) =>
+      getDeliveryStatus(delivery) === 'failed' ||
+      (getDeliveryStatus(delivery) === 'waiting' && delivery.recordedAt < ago(delayWarningMs)),
   )
   const readable = await findReadableRecordIds({db, modules}, ability, deliveries)
   const stillReadable = deliveries.filter(({subjectId}) => readable.has(subjectId))
   return [...Map.groupBy(stillReadable, ({href}) => href)].map(([href, some]) => ({
-    label: {key: `dispatch.task.${some.some((delivery) => getDeliveryStatus(delivery) === 'failed') ? 'failed' : 'waiting'}`},
+    label: {
+      key: `dispatch.task.${some.some((delivery) => getDeliveryStatus(delivery) === 'failed') ? 'failed' : 'waiting'}`,
+    },
     about: {key: 'dispatch.task.about', values: {label: some[0]?.label ?? '', count: some.length}},
     href: `${href}#dispatch`,
     cameOn: bangkokDay(some[0]?.recordedAt ?? clock.now()),

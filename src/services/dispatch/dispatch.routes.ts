@@ -4,12 +4,19 @@ import {once} from '#lib'
 import {loadMailAddresses} from '#services/mail'
 import {sealTrail} from '#services/seals'
 import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
-import {optionalTickedValues, optionalText} from '#web/fields'
+import {optionalText, optionalTickedValues} from '#web/fields'
 import {attachmentsCallout, removeSecretEnclosures} from './attachment-plan.ts'
-import {requireSendableDocument, requireDelivery, preparePdfs, sendDocumentByMail, dispatchVersionStamp, withdrawDispatch} from './dispatch.actions.ts'
+import {
+  dispatchVersionStamp,
+  preparePdfs,
+  requireDelivery,
+  requireSendableDocument,
+  sendDocumentByMail,
+  withdrawDispatch,
+} from './dispatch.actions.ts'
 import {deliveryRow, isDeliveryOfEdition, lastDeliveries} from './dispatch.page.ts'
-import {type Delivery, listRecordDeliveries, isQueuedOrSent} from './dispatch.store.ts'
-import {dispatchPath, type DispatchRecordRef, dispatchWithdrawalPath} from './dispatch.ts'
+import {type Delivery, isQueuedOrSent, listRecordDeliveries} from './dispatch.store.ts'
+import {type DispatchRecordRef, dispatchPath, dispatchWithdrawalPath} from './dispatch.ts'
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
@@ -69,7 +76,11 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async handle({record, name}, input, {ctx}) {
       const pdfs = await preparePdfs(deps, ctx.state.caller, record, name, input)
-      return transact(deps, callerWithSubmission(ctx), async (tx) => (await sendDocumentByMail(tx, deps, record, name, input, pdfs)).back)
+      return transact(
+        deps,
+        callerWithSubmission(ctx),
+        async (tx) => (await sendDocumentByMail(tx, deps, record, name, input, pdfs)).back,
+      )
     },
     redirect: (back) => back,
   })
@@ -79,7 +90,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     above: ({label, href}) => [{label, href}],
   })('withdrawal', {
     path: dispatchWithdrawalPath({subject: ':subject', id: ':id'}, ':mail'),
-    load: ({state, params: {subject = '', id = '', mail = ''}}) => requireDelivery(deps, state.caller, {subject, id}, mail),
+    load: ({state, params: {subject = '', id = '', mail = ''}}) =>
+      requireDelivery(deps, state.caller, {subject, id}, mail),
     fields: {reason: correctionReason},
     lead: ({recipient}) => ({recipient}),
     run: (tx, delivery, {reason}) => withdrawDispatch(tx, deps, delivery, reason),

@@ -1,6 +1,6 @@
 import {cachedQuery, type Deps, lockRow, type Reader, type Role, type Writer} from '#core'
 import {selectRoleHolders} from '#services/accounts'
-import type {DispatchTable, DispatchRecordRef, DispatchRecipient} from './dispatch.ts'
+import type {DispatchRecipient, DispatchRecordRef, DispatchTable} from './dispatch.ts'
 
 const withMail = (db: Reader) =>
   db
@@ -36,7 +36,11 @@ export const listPendingDispatches = (db: Reader) =>
 /**
  * Updates a dispatch's status. Returns false if the dispatch was deleted or another process changed its status first.
  */
-export async function updateDispatchStatus(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
+export async function updateDispatchStatus(
+  db: Writer,
+  {id, state: was}: Delivery,
+  state: DispatchTable['state'],
+): Promise<boolean> {
   const row = await lockRow(
     db,
     db.selectFrom('dispatch').select(['id', 'state']).where('id', '=', id),
@@ -50,29 +54,34 @@ export async function updateDispatchStatus(db: Writer, {id, state: was}: Deliver
  * Lists a sender's dispatches that the mail server has not accepted, unless the document was later resent to the same
  * account or to a manually entered address.
  */
-export const listUndeliveredDispatches = cachedQuery((db: Reader, {senderId, since}: {senderId: string; since: string}) =>
-  withMail(db)
-    .where('dispatch.state', 'in', ['waiting', 'failed'])
-    .where('senderId', '=', senderId)
-    .where('recordedAt', '>', since)
-    .where(({not, exists, selectFrom}) =>
-      not(
-        exists(
-          selectFrom('dispatch as later')
-            .select('later.id')
-            .whereRef('later.subjectId', '=', 'dispatch.subjectId')
-            .whereRef('later.paper', '=', 'dispatch.paper')
-            .whereRef('later.recordedAt', '>', 'dispatch.recordedAt')
-            .where((same) =>
-              same('later.accountId', '=', same.ref('dispatch.accountId')).or('later.accountId', 'is', null),
-            ),
+export const listUndeliveredDispatches = cachedQuery(
+  (db: Reader, {senderId, since}: {senderId: string; since: string}) =>
+    withMail(db)
+      .where('dispatch.state', 'in', ['waiting', 'failed'])
+      .where('senderId', '=', senderId)
+      .where('recordedAt', '>', since)
+      .where(({not, exists, selectFrom}) =>
+        not(
+          exists(
+            selectFrom('dispatch as later')
+              .select('later.id')
+              .whereRef('later.subjectId', '=', 'dispatch.subjectId')
+              .whereRef('later.paper', '=', 'dispatch.paper')
+              .whereRef('later.recordedAt', '>', 'dispatch.recordedAt')
+              .where((same) =>
+                same('later.accountId', '=', same.ref('dispatch.accountId')).or('later.accountId', 'is', null),
+              ),
+          ),
         ),
       ),
-    ),
 )
 
 /** The open accounts that hold one of these roles for a unit today. */
-export async function listRecipientsByRole({db, clock, modules}: Deps, roles: Role[], unitId: string): Promise<DispatchRecipient[]> {
+export async function listRecipientsByRole(
+  {db, clock, modules}: Deps,
+  roles: Role[],
+  unitId: string,
+): Promise<DispatchRecipient[]> {
   const today = clock.today()
   const grants = await selectRoleHolders(db, roles, today)
     .innerJoin('account', 'account.id', 'roleGrant.accountId')

@@ -5,11 +5,11 @@ import {isMailEnabled} from '#services/mail'
 import {defineTaskSource} from '#services/tasks'
 import {dispatchPanels, dispatchTasks} from './dispatch.page.ts'
 import {dispatchTrackingJob} from './dispatch.ts'
-import {trackDispatches} from './follow.ts'
+import {trackDispatches} from './track-delivery.ts'
 
-export {listRecordDeliveries, listRecipientsByRole} from './dispatch.store.ts'
+export {deleteRecordDispatches, stopDispatches} from './cleanup.store.ts'
+export {listRecipientsByRole, listRecordDeliveries} from './dispatch.store.ts'
 export {type DispatchContent, type DispatchSource, dispatchPath, type OutgoingDocument} from './dispatch.ts'
-export {deleteRecordDispatches, stopDispatches} from './forget.store.ts'
 
 export const dispatch: Module = {
   name: 'dispatch',

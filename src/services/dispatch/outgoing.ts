@@ -8,5 +8,8 @@ export const loadDispatchSource = ({modules}: Pick<Deps, 'modules'>, subject: st
     .find(([name]) => name === subject)?.[1]()
 
 /** The documents of a record that this caller may send. */
-export const listOutgoingDocuments = async (deps: Deps, caller: Caller, {subject, id}: DispatchRecordRef): Promise<OutgoingDocument[]> =>
-  (await loadDispatchSource(deps, subject))?.papers(deps, caller, id) ?? []
+export const listOutgoingDocuments = async (
+  deps: Deps,
+  caller: Caller,
+  {subject, id}: DispatchRecordRef,
+): Promise<OutgoingDocument[]> => (await loadDispatchSource(deps, subject))?.papers(deps, caller, id) ?? []

@@ -1,5 +1,5 @@
 import {can, type Deps, type Subject} from '#core'
-import {shortIdCode, notFound} from '#lib'
+import {notFound, shortIdCode} from '#lib'
 import {loadTimeline} from '#services/history'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, show} from '#web'
@@ -14,7 +14,13 @@ export async function showDeletedRecord(ctx: Ctx, deps: Deps, subject: Subject, 
   const row = await findDeletionMarker(deps.db, subject, String(ctx.params.id))
   if (!row || !can(ctx.state.caller.ability, 'read', subject, {unitId: row.unitId})) throw notFound()
   const {id, destroyedOn} = row
-  await showDestroyedRecord(ctx, deps, {subject, id, title: `${above.label} ${shortIdCode(id)}`, above: [above], destroyedOn})
+  await showDestroyedRecord(ctx, deps, {
+    subject,
+    id,
+    title: `${above.label} ${shortIdCode(id)}`,
+    above: [above],
+    destroyedOn,
+  })
 }
 
 type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; destroyedOn: Day}

@@ -39,7 +39,10 @@ type Kind<Row> = {
   clear(tx: Tx, row: Row): Promise<StatisticsScope>
 }
 
-export function defineDeletingDisposable<T extends TableName>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
+export function defineDeletingDisposable<T extends TableName>(
+  table: T,
+  {subject, ...kind}: Kind<RowOf<T>>,
+): Disposable {
   const all = (db: Reader) =>
     anyTable(db)
       .selectFrom(table as 'any')
@@ -62,7 +65,11 @@ export function defineDeletingDisposable<T extends TableName>(table: T, {subject
     async contents({db}, ids) {
       const found = []
       for (const row of await rowsOf(all(db).where('id', 'in', ids)))
-        found.push({id: row.id, ids: [row.id], words: [...extractRowTexts(row), ...((await kind.words?.(row, db)) ?? [])]})
+        found.push({
+          id: row.id,
+          ids: [row.id],
+          words: [...extractRowTexts(row), ...((await kind.words?.(row, db)) ?? [])],
+        })
       return found
     },
     lock,

@@ -95,7 +95,6 @@ export async function wipeEventPayloads(tx: Tx, ids: string[]): Promise<void> {
   await inBatches(ids, (some) => tx.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
 
-
 /**
  * Checks that a record was only created and never worked on, so that it may be deleted without a disposal list. A used
  * record may not be, because no list would ever find its audit trail. `records` lists the record and its parts.

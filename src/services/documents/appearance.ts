@@ -25,7 +25,13 @@ export async function reconstructAppearance(db: Reader, day: Day): Promise<Docum
 }
 
 /** Responds like `showDocument`, but with the given stationery and default digits. */
-export async function showWithAppearance(ctx: Ctx, deps: Deps, sheet: DocumentSheet, appearance: DocumentAppearance, notes: DocumentNote[]) {
+export async function showWithAppearance(
+  ctx: Ctx,
+  deps: Deps,
+  sheet: DocumentSheet,
+  appearance: DocumentAppearance,
+  notes: DocumentNote[],
+) {
   const {view, model} = sheet
   if (wantsDocumentModel(ctx)) return show(ctx, deps, view, model)
   const main = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})

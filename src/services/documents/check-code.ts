@@ -2,7 +2,7 @@
 // is not stored.
 import {createCipheriv, createDecipheriv, createHmac} from 'node:crypto'
 import {ulidToUUID, uuidToULID} from 'ulid'
-import {type Keys, derivePurposeKey} from '#lib'
+import {derivePurposeKey, type Keys} from '#lib'
 import type {IssuedDocumentTable} from './tables.ts'
 
 export const documentVerificationPath = (code: string): string => `/verify/${code}`
@@ -15,7 +15,10 @@ const idKey = (keys: Keys) => derivePurposeKey(keys, 'paper id')
  * Derives an issued document's verification code and printed hash. The hash is keyed too, because a plain hash would
  * let a reader find a withheld salary by trial and error.
  */
-export function deriveVerificationCode(keys: Keys, {id, kind, subjectId, edition, issuedOn, sheet}: IssuedDocumentTable) {
+export function deriveVerificationCode(
+  keys: Keys,
+  {id, kind, subjectId, edition, issuedOn, sheet}: IssuedDocumentTable,
+) {
   const content = JSON.stringify([id, kind, subjectId, edition, issuedOn, sheet])
   const mac = createHmac('sha256', derivePurposeKey(keys, 'paper content')).update(content).digest()
   const hidden = createCipheriv(cipher, idKey(keys), null).update(ulidToUUID(id).replaceAll('-', ''), 'hex')

@@ -39,14 +39,19 @@ const maxTextWidth = (texts: Iterable<string>): number => {
 /** Returns the width of a text's longest word, plus half a letter for words that consist only of wide letters. */
 const longestWord = (text: string): number => maxTextWidth(splitWords(text)) + 0.5
 
-const longestNumber = (texts: readonly string[]): number => maxTextWidth(texts.flatMap((text) => text.match(numbers) ?? []))
+const longestNumber = (texts: readonly string[]): number =>
+  maxTextWidth(texts.flatMap((text) => text.match(numbers) ?? []))
 
 /** The least width, in letters, at which broken words can still be read. */
 const minReadableWidth = 4
 
 /** The width, in letters, that a table needs so that no number is broken. */
 export const minTableWidth = (columns: TableTexts['columns']): number =>
-  columns.reduce((sum, texts) => sum + Math.max(minColumnWidth, longestNumber(texts), Math.min(minReadableWidth, maxTextWidth(texts))), 0)
+  columns.reduce(
+    (sum, texts) =>
+      sum + Math.max(minColumnWidth, longestNumber(texts), Math.min(minReadableWidth, maxTextWidth(texts))),
+    0,
+  )
 
 /** A table's cell texts by column. `figures` marks the numeric columns, whose cells must not wrap. */
 export type TableTexts = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
@@ -62,7 +67,9 @@ export function columnWidths({columns, figures}: TableTexts, width: number, lett
     const lines = texts.flatMap((text) => text.split('\n'))
     const number = longestNumber(texts)
     // The first text of a column is its heading, which may wrap.
-    const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text)))
+    const unbroken = texts.map((text, row) =>
+      figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text),
+    )
     const least = unbroken.reduce((most, each) => Math.max(most, each), number)
     return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
   })

@@ -1,17 +1,17 @@
 // Prepares documents for sending outside Mukda as files, such as email attachments.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
-import {type DocumentElement, childElements, hasClass, hasSecrecyMark, getNodeText} from './elements.ts'
+import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark} from './elements.ts'
 import {readArchivedModel} from './frozen-content.ts'
-import {type Imprint, buildDocumentImprint} from './imprint.ts'
-import {loadDocumentEdition, listDocumentEditions} from './issued.store.ts'
+import {buildDocumentImprint, type Imprint} from './imprint.ts'
+import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {blankStationery, defaultsToThaiDigits, printableSheet, renderSheet} from './layout/stationery.ts'
 import {findSignedOriginal} from './original/original.store.ts'
 import {canOpenEditionScan, extractRegistryNumbers, withOriginalFacts} from './original/original.ts'
-import {parseSheet, escapeSheetText} from './sheet-html.ts'
-import {type DocumentPage, buildOfficeWordFile} from './show-document.ts'
+import {escapeSheetText, parseSheet} from './sheet-html.ts'
+import {buildOfficeWordFile, type DocumentPage} from './show-document.ts'
 import {documentTemplates} from './template.ts'
-import {type PassageValues, fillPassages, listWithheldPassages, redactPassages} from './withheld.ts'
+import {fillPassages, listWithheldPassages, type PassageValues, redactPassages} from './withheld.ts'
 
 export type Enclosure = {
   title: string

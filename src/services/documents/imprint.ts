@@ -4,7 +4,7 @@ import {type Deps, translator} from '#core'
 import {qrPicture} from '#lib'
 import {getCoveringSealLine} from '#services/seals'
 import {readSetting} from '#services/settings'
-import {documentVerificationPath, deriveVerificationCode} from './check-code.ts'
+import {deriveVerificationCode, documentVerificationPath} from './check-code.ts'
 import {type DocumentElement, hasSecrecyMark} from './elements.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 

@@ -24,17 +24,17 @@ export {
 export {textWidth} from './column-widths.ts'
 export {draftCallout} from './draft-callout.ts'
 export {
-  renderEnclosure,
-  type Enclosure,
   convertEnclosureToWord,
+  type Enclosure,
+  findLastEditionNumber,
   isSecretEnclosure,
   loadIssuedEnclosure,
-  findLastEditionNumber,
   loadLastEditionModel,
+  renderEnclosure,
 } from './enclosure.ts'
 export {readArchivedLetter, readArchivedModel, readSignatureLines} from './frozen-content.ts'
 export {buildSealImprint} from './imprint.ts'
-export {loadDocumentEdition, listDocumentEditions, unarchivedDocumentsQuery} from './issued.store.ts'
+export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
@@ -44,22 +44,22 @@ export {deleteOriginal, findSignedOriginal, unarchivedKind} from './original/ori
 export {duplicateNumberQuestions} from './original/original.ts'
 export {
   archivedMemorandumId,
-  type OriginalRegistration,
-  registerOriginal,
   findRegistryNumber,
   findSignerChanges,
+  type OriginalRegistration,
+  registerOriginal,
   takesRegistryNumber,
 } from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'
 export {parseSheet, serialiseSheet} from './sheet-html.ts'
 export {
-  toSafeFileName,
+  buildOfficeWordFile,
   type DocumentNote,
   type DocumentSheet,
+  showCombinedDocuments,
   showDocument,
   showDraftDocument,
-  showCombinedDocuments,
-  buildOfficeWordFile,
+  toSafeFileName,
   wordMediaType,
 } from './show-document.ts'
 export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
@@ -67,12 +67,12 @@ export {listSignedCopies} from './signed-copy/signed-copy.store.ts'
 export {
   type Authorship,
   applyWording,
-  type DocumentTemplate,
   type BuiltDocument,
+  type DocumentTemplate,
   type NamedEntity,
   type RequireAuthor,
 } from './template.ts'
-export {fillModelPassages, redactModelPassages, redactPassages, markWithheld} from './withheld.ts'
+export {fillModelPassages, markWithheld, redactModelPassages, redactPassages} from './withheld.ts'
 export {rewordedBody} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createAmountWithholder} from './wording/typed-facts.ts'

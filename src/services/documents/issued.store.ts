@@ -32,7 +32,8 @@ export const unarchivedDocumentsQuery =
       .execute()
   }
 
-export const insertIssuedDocument = (db: Writer, row: IssuedDocumentTable) => db.insertInto('issuedPaper').values(row).execute()
+export const insertIssuedDocument = (db: Writer, row: IssuedDocumentTable) =>
+  db.insertInto('issuedPaper').values(row).execute()
 
 export type EditionSummary = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
@@ -46,7 +47,12 @@ export const listDocumentEditions = (db: Reader, kind: string, subjectId: string
     .orderBy('edition')
     .execute()
 
-export const loadDocumentEdition = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedDocumentTable> =>
+export const loadDocumentEdition = (
+  db: Reader,
+  kind: string,
+  subjectId: string,
+  edition: number,
+): Promise<IssuedDocumentTable> =>
   db
     .selectFrom('issuedPaper')
     .selectAll()

@@ -3,13 +3,13 @@
 import {hash} from 'node:crypto'
 import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
-import {pluckIds, newId, notFound, orNotFound} from '#lib'
+import {newId, notFound, orNotFound, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {newElement} from './elements.ts'
 import {readArchivedModel} from './frozen-content.ts'
 import {buildDocumentImprint} from './imprint.ts'
-import {type EditionSummary, loadDocumentEdition, listDocumentEditions, insertIssuedDocument} from './issued.store.ts'
+import {type EditionSummary, insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {insertPageMark} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
@@ -23,15 +23,22 @@ import {
 } from './layout/stationery.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
 import {copyOriginal, findSignedOriginal} from './original/original.store.ts'
-import {isRewordable, canOpenEditionScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
+import {canOpenEditionScan, isRewordable, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
-import {parseSheet, serialiseSheet, escapeSheetText} from './sheet-html.ts'
-import {type DocumentPage, type DocumentNote, currentPathWithQuery, sendDocument, sendSheet, wantsDocumentModel} from './show-document.ts'
+import {escapeSheetText, parseSheet, serialiseSheet} from './sheet-html.ts'
+import {
+  currentPathWithQuery,
+  type DocumentNote,
+  type DocumentPage,
+  sendDocument,
+  sendSheet,
+  wantsDocumentModel,
+} from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
-import {type PassageValues, fillPassages, fillModelPassages, redactModelPassages, redactPassages} from './withheld.ts'
+import {fillModelPassages, fillPassages, type PassageValues, redactModelPassages, redactPassages} from './withheld.ts'
 
 type IssueOptions = {
   on: Day
@@ -50,7 +57,13 @@ type IssueOptions = {
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
  * the next edition.
  */
-export async function archiveIssuedDocument(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: IssueOptions) {
+export async function archiveIssuedDocument(
+  tx: Tx,
+  deps: Deps,
+  form: DocumentTemplate,
+  subjectId: string,
+  issued: IssueOptions,
+) {
   const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
   const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
@@ -133,7 +146,10 @@ export async function showIssuedDocument(
 ): Promise<void> {
   const editions = (await listDocumentEditions(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
   const shown = (model: DocumentPage) =>
-    redactModelPassages(fillModelPassages({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill), may)
+    redactModelPassages(
+      fillModelPassages({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill),
+      may,
+    )
   const requested = Number(parseQueryParams(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   const {as} = parseQueryParams(ctx)
@@ -179,7 +195,10 @@ export async function showIssuedDocument(
     ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
-  const main = withOriginalFacts(parseSheet(redactPassages(fillPassages(row.sheet, fill, escapeSheetText), may)), original)
+  const main = withOriginalFacts(
+    parseSheet(redactPassages(fillPassages(row.sheet, fill, escapeSheetText), may)),
+    original,
+  )
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await buildDocumentImprint(deps, row, main, {site, withSeal})
   const {issuedOn} = row
@@ -206,7 +225,12 @@ async function listRenamingNotes(deps: Deps, {named}: IssuedDocumentTable, t: Tr
   return notes
 }
 
-function editionNotes(ctx: Ctx, row: IssuedDocumentTable, editions: readonly EditionSummary[], t: Translate): DocumentNote[] {
+function editionNotes(
+  ctx: Ctx,
+  row: IssuedDocumentTable,
+  editions: readonly EditionSummary[],
+  t: Translate,
+): DocumentNote[] {
   const others = editions.filter(({edition}) => edition !== row.edition)
   return [
     ...(row.afterwards === 1 ? [{text: t('print.afterwards'), href: null}] : []),

@@ -20,7 +20,8 @@ const escaped = new Map(Object.entries(escapes).map(([one, other]) => [other, on
 const unescapeHtml = (text: string): string =>
   text.replace(/&[^;\s]*;?/g, (found) => escapes[found] ?? refuse(`${found}, which no template writes`))
 
-export const escapeSheetText = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
+export const escapeSheetText = (text: string): string =>
+  text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
 /**
  * Parses the `<main>` element of a rendered page into a document tree.
@@ -65,7 +66,8 @@ function refuse(what: string): never {
 }
 
 /** Returns the page's HTML with its `<main>` element replaced by the given document. */
-export const replaceSheetInPage = (page: string, main: DocumentElement): string => page.replace(sheet, () => serialiseSheet(main))
+export const replaceSheetInPage = (page: string, main: DocumentElement): string =>
+  page.replace(sheet, () => serialiseSheet(main))
 
 export function serialiseSheet(node: DocumentNode): string {
   if (typeof node === 'string') return escapeSheetText(node)

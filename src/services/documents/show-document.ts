@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
-import {type DocumentElement, type DocumentNode, childElements, hasSecrecyMark, pageBreak} from './elements.ts'
+import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, pageBreak} from './elements.ts'
 import type {Imprint} from './imprint.ts'
 import {hasSignatureLine, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
 import {withOwnPageNumbers} from './layout/page-numbers.ts'
@@ -19,8 +19,8 @@ import {replaceSheetInPage} from './sheet-html.ts'
 
 export type {DocumentNote}
 
-
-const joinNodeText = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(joinNodeText).join(' '))
+const joinNodeText = (node: DocumentNode): string =>
+  typeof node === 'string' ? node : node.children.map(joinNodeText).join(' ')
 
 const childElementsIfAny = (node: DocumentElement | undefined): DocumentElement[] =>
   (node?.children ?? []).filter((child) => typeof child !== 'string')
@@ -87,7 +87,12 @@ export async function showDraftDocument<Model extends DocumentPage>(
 export type DocumentSheet = {view: string; model: DocumentPage}
 
 /** Like `showDocument` for the first sheet; the others follow it, each on a new page, and no page is numbered. */
-export async function showCombinedDocuments(ctx: Ctx, deps: Deps, sheets: readonly [DocumentSheet, ...DocumentSheet[]], notes: DocumentNote[] = []) {
+export async function showCombinedDocuments(
+  ctx: Ctx,
+  deps: Deps,
+  sheets: readonly [DocumentSheet, ...DocumentSheet[]],
+  notes: DocumentNote[] = [],
+) {
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || wantsDocumentModel(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
@@ -192,7 +197,10 @@ function buildToolbarLinks(ctx: Ctx, thai: boolean, thaiByDefault: boolean) {
   const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'
   return {
-    digits: {label: t(`print.digits.${other}`), href: currentPathWithQuery(ctx, {digits: thai === thaiByDefault ? other : null})},
+    digits: {
+      label: t(`print.digits.${other}`),
+      href: currentPathWithQuery(ctx, {digits: thai === thaiByDefault ? other : null}),
+    },
     word: currentPathWithQuery(ctx, {as: 'word'}),
   }
 }

@@ -123,7 +123,12 @@ export function nullIfRefused(error: unknown): null {
 }
 
 /** Puts the office's wording into a drawn document. `name` is that of its template. */
-export async function applyWording<D extends BuiltDocument>(db: Reader, name: string, subjectId: string, drawn: D): Promise<D> {
+export async function applyWording<D extends BuiltDocument>(
+  db: Reader,
+  name: string,
+  subjectId: string,
+  drawn: D,
+): Promise<D> {
   const {wording, requestId, model} = drawn
   if (!wording) return drawn
   const [first] = await listDocumentEditions(db, name, subjectId)

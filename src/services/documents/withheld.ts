@@ -21,7 +21,9 @@ export const listWithheldPassages = (text: string): {name: string; text: string}
 
 /** Replaces the restricted passages that the user may not read with a 'withheld' notice. */
 export const redactPassages = (text: string, may: (passageName: string) => boolean): string =>
-  text.replace(passage, (_, passageName: string, text: string) => (may(passageName) ? text : translator('th')('print.withheld')))
+  text.replace(passage, (_, passageName: string, text: string) =>
+    may(passageName) ? text : translator('th')('print.withheld'),
+  )
 
 const mapStrings = <Model extends object>(model: Model, change: (text: string) => string): Model =>
   JSON.parse(JSON.stringify(model), (_, value) => (typeof value === 'string' ? change(value) : value))
@@ -34,7 +36,9 @@ export const redactModelPassages = <Model extends object>(model: Model, may: (pa
 export type PassageValues = Readonly<Record<string, string>>
 
 export const fillPassages = (text: string, fill: PassageValues, write = (text: string) => text): string =>
-  text.replace(passage, (whole, passageName: string) => (fill[passageName] === undefined ? whole : write(fill[passageName])))
+  text.replace(passage, (whole, passageName: string) =>
+    fill[passageName] === undefined ? whole : write(fill[passageName]),
+  )
 
 export const fillModelPassages = <Model extends object>(model: Model, fill: PassageValues): Model =>
   mapStrings(model, (text) => fillPassages(text, fill))

@@ -1,10 +1,17 @@
 // Exports a long list in the background to a file that only the requester may download. After a crash, the job restarts
 // from the beginning.
 import {can, canSome, type RecordKind, transact, translator} from '#core'
-import {addMs, dayMs, pluckIds, type Message} from '#lib'
+import {addMs, dayMs, type Message, pluckIds} from '#lib'
 import {completeFile, storeFileStream} from '#services/files'
 import type {JobRunner} from '#services/jobs'
-import {mediaTypes, streamSheetChunks, type Sheet, type ExportFileFormat, type SheetLoader, type SheetQuery} from '#services/lists'
+import {
+  type ExportFileFormat,
+  mediaTypes,
+  type Sheet,
+  type SheetLoader,
+  type SheetQuery,
+  streamSheetChunks,
+} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {exportKinds, listExportGrantIds, readableExports} from './export.store.ts'
 
@@ -22,7 +29,8 @@ export const exportJob =
     async function* rows() {
       for await (const row of sheet.rows) {
         if (signal.aborted) return
-        if (count % rowsPerProgressUpdate === 0) progress(sheet.count ? count / sheet.count : 0, progressMessage(sheet, count))
+        if (count % rowsPerProgressUpdate === 0)
+          progress(sheet.count ? count / sheet.count : 0, progressMessage(sheet, count))
         count += 1
         yield row
       }

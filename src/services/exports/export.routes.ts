@@ -1,7 +1,13 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {scheduleJob} from '#services/jobs'
-import {mediaTypes, maxDirectExportRows, type ExportFileFormat, type SheetLoader, exportSheetFile} from '#services/lists'
+import {
+  type ExportFileFormat,
+  exportSheetFile,
+  maxDirectExportRows,
+  mediaTypes,
+  type SheetLoader,
+} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes} from '#web'
 import type {ExportPayload} from './export-job.ts'
@@ -26,7 +32,12 @@ export function exportRoutes(router: Routes, deps: Deps, of: ExportDefinition): 
   jobForm(router, deps, of)
 }
 
-async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportDefinition, form: ExportFileFormat): Promise<void> {
+async function sendFile(
+  ctx: Ctx,
+  deps: Deps,
+  {list, sheetOf}: ExportDefinition,
+  form: ExportFileFormat,
+): Promise<void> {
   const {caller, lang} = ctx.state
   const sheet = await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang})
   const taken = await exportSheetFile(deps, caller, sheet, {form, most: maxDirectExportRows})
@@ -62,7 +73,10 @@ function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}:
       return {chosen, payload, name: (await sheetOf(deps, caller, payload)).name}
     },
     fields,
-    lead: async () => ({most: maxDirectExportRows, days: await readSetting(deps.db, 'exports.keptDays', deps.clock.today())}),
+    lead: async () => ({
+      most: maxDirectExportRows,
+      days: await readSetting(deps.db, 'exports.keptDays', deps.clock.today()),
+    }),
     page({chosen, name}, t) {
       const back = chosen.list === '' ? list : `${list}?${chosen.list}`
       const hidden = Object.entries(chosen).map(([name, value]) => ({name, value}))

@@ -2,7 +2,7 @@
 import {createHash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
 import type {Upload} from '#web'
-import {readFileName, type NewFile, storeFile, readWholeFile} from './file.actions.ts'
+import {type NewFile, readFileName, readWholeFile, storeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -55,7 +55,11 @@ export async function* readFilesAsUploads(
   files: readonly FileTable[],
 ): AsyncIterable<Upload> {
   for (const file of files)
-    yield {field: 'files', name: readFileName(deps, file), bytes: Buffer.from((await readWholeFile(deps, file.id)).buffer)}
+    yield {
+      field: 'files',
+      name: readFileName(deps, file),
+      bytes: Buffer.from((await readWholeFile(deps, file.id)).buffer),
+    }
 }
 
 /** Builds the flash message after an upload, which names any skipped duplicates. */

@@ -2,7 +2,14 @@
 
 import type {Tx} from '#core'
 import {type Keys, releaseBuffer} from '#lib'
-import {fileEventPayload, readFileName, storeFile, readCustomFileTitle, nullIfUnreadable, readWholeFile} from './file.actions.ts'
+import {
+  fileEventPayload,
+  nullIfUnreadable,
+  readCustomFileTitle,
+  readFileName,
+  readWholeFile,
+  storeFile,
+} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
@@ -26,8 +33,20 @@ export async function copyFiles(
       tx.record({type: 'files.file.not-copied', ...owner, after: fileEventPayload({...file, sealed: Number(isSealed)})})
       continue
     }
-    const copy = {name: prefix + readFileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
-    ids.push(await storeFile(tx, {...owner, ...copy, title: readCustomFileTitle(keys, file), ...(isSealed && {sealWith: keys})}))
+    const copy = {
+      name: prefix + readFileName({keys}, file),
+      bytes,
+      mediaType,
+      copyOf: {storedBy, storedByName, storedAt},
+    }
+    ids.push(
+      await storeFile(tx, {
+        ...owner,
+        ...copy,
+        title: readCustomFileTitle(keys, file),
+        ...(isSealed && {sealWith: keys}),
+      }),
+    )
     releaseBuffer(bytes)
   }
   return ids

@@ -15,5 +15,8 @@ export const fileLimitMiddleware = ({db, clock}: Deps): Middleware =>
     await next()
     const page = ctx.body
     if (typeof page !== 'string' || !page.includes(limitPlaceholder) || !ctx.response.is('html')) return
-    ctx.body = page.replaceAll(limitPlaceholder, limitPlaceholder + (await readSetting(db, 'files.megabytes', clock.today())))
+    ctx.body = page.replaceAll(
+      limitPlaceholder,
+      limitPlaceholder + (await readSetting(db, 'files.megabytes', clock.today())),
+    )
   }

@@ -3,20 +3,20 @@ import {parse} from 'node:path'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {
   conflict,
-  pluckIds,
   invalid,
   invalidField,
   type Keys,
   newId,
-  unsealBytes,
   orNotFound,
+  pluckIds,
   Refusal,
   releaseBuffer,
   sealBytes,
+  unsealBytes,
 } from '#lib'
 import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
-import {insertFileChunk, insertFileRow, readFileChunk, deleteFiles, fileById, finishFile} from './file.store.ts'
+import {deleteFiles, fileById, finishFile, insertFileChunk, insertFileRow, readFileChunk} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 /** Bytes of content per row. */
@@ -133,7 +133,8 @@ export const fileEventPayload = ({name, title, sealed, mediaType, size}: FileTab
 /** The name of a file, decrypted if necessary. */
 export const readFileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
   file.sealed
-    ? (tryDecryptFileBytes(keys, nameEncryptionContext(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
+    ? (tryDecryptFileBytes(keys, nameEncryptionContext(file.id), Buffer.from(file.name, 'base64url'))?.toString() ??
+      `${file.id} (?)`)
     : file.name
 
 /** The title that somebody gave a file, decrypted if necessary. */

@@ -1,6 +1,6 @@
 // Files are stored as rows of chunks, so that they are replicated and backed up with the records they belong to.
 import {type Expression, sql} from 'kysely'
-import {subqueryHasId, lockRow, type Reader, rowById, type Writer} from '#core'
+import {lockRow, type Reader, rowById, subqueryHasId, type Writer} from '#core'
 import {filesEncryptedAfterEvent} from '#services/history'
 import type {FileTable, RenditionTable} from './tables.ts'
 

@@ -5,38 +5,58 @@ import {deleteExpiredFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
 import {sealStoredFiles} from './seal-files.ts'
 
-export {type AttachResult, attachUploads, attachedFlash, readFilesAsUploads, filterUploadsByField} from './attachments.ts'
-export {type CleanedUpload, cleanUploads, validateUploads, hasNeutralName, quarantineUncleanFiles} from './clean/index.ts'
+export {
+  type AttachResult,
+  attachedFlash,
+  attachUploads,
+  filterUploadsByField,
+  readFilesAsUploads,
+} from './attachments.ts'
+export {
+  type CleanedUpload,
+  cleanUploads,
+  hasNeutralName,
+  quarantineUncleanFiles,
+  validateUploads,
+} from './clean/index.ts'
 export {copyFiles} from './copy-files.ts'
 export {
-  streamFileContent,
-  readFileName,
   fileTitle,
-  type NewFile,
   fileTitleOrName,
+  type NewFile,
+  nullIfUnreadable,
+  readCustomFileTitle,
+  readFileName,
+  readWholeFile,
   removeFile,
   storeFile,
-  readCustomFileTitle,
-  nullIfUnreadable,
-  readWholeFile,
+  streamFileContent,
 } from './file.actions.ts'
-export {formatFileSize, listFileViews, listFileViewsByRecord, listFileViewsForUser, type FileView, toFileView, toWithheldFileView} from './file.page.ts'
+export {
+  type FileView,
+  formatFileSize,
+  listFileViews,
+  listFileViewsByRecord,
+  listFileViewsForUser,
+  toFileView,
+  toWithheldFileView,
+} from './file.page.ts'
 export {
   deleteFiles,
   fileById,
   filesOfRecord,
   filesOfRecords,
-  type Rendition,
   loadRenditions,
+  type Rendition,
   setFileCategory,
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
-export {completeFile, storeFileStream} from './grow-file.ts'
-export {needsPdfConversion, loadRenditionBytes, retryRendition, renderFiles, toFileSearchKey} from './rendition.ts'
+export {loadRenditionBytes, needsPdfConversion, renderFiles, retryRendition, toFileSearchKey} from './rendition.ts'
 export {currentFiles, listEarlierFileVersions, replaceFile} from './replace-file.ts'
 export {retitleFile} from './retitle-file.ts'
 export {sealFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'
+export {completeFile, storeFileStream} from './stream-file.ts'
 export type {FileTable} from './tables.ts'
 
 const batchSize = 50

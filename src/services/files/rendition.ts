@@ -3,26 +3,26 @@
 import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {addMs, conflict, notFound, sealBytes} from '#lib'
-import type {PdfExamination, ImportedPdfOrPicture, ConversionFailure} from '#lib/pdf'
+import type {ConversionFailure, ImportedPdfOrPicture, PdfExamination} from '#lib/pdf'
 import {searchText} from '#thai'
 import {
+  chunkEncryptionContext,
   chunkSize,
   fileEventPayload,
-  readFileName,
-  tryDecryptFileBytes,
-  chunkEncryptionContext,
   fileTitleOrName,
   nullIfUnreadable,
+  readFileName,
   readWholeFile,
+  tryDecryptFileBytes,
 } from './file.actions.ts'
 import {
-  insertFileChunk,
   addRendition,
-  readFileChunk,
   deleteRendition,
+  insertFileChunk,
+  loadRenditions,
   lockFileRow,
   type Rendition,
-  loadRenditions,
+  readFileChunk,
 } from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -160,7 +160,11 @@ function buildFailedResult({config, clock}: Deps, reason: ConversionFailure | 'o
 /** What LibreOffice prints for a number that its column is too narrow for, or a formula or format that it does not know. */
 const lostCell = /###|#NAME\?|Err:5\d\d|\bbbbb\b|ดดด ปป/
 
-function buildRenderResult(file: FileTable, {kind, bytes}: ImportedPdfOrPicture, examined: PdfExamination = {outcome: 'broken'}): RenderResult {
+function buildRenderResult(
+  file: FileTable,
+  {kind, bytes}: ImportedPdfOrPicture,
+  examined: PdfExamination = {outcome: 'broken'},
+): RenderResult {
   if (examined.outcome !== 'pages') return {outcome: needsPdfConversion(file) ? 'unfaithful' : examined.outcome}
   const {pages, text, flat} = examined
   if (!needsPdfConversion(file)) return {outcome: kind, pages, text, converted: flat}
@@ -168,12 +172,21 @@ function buildRenderResult(file: FileTable, {kind, bytes}: ImportedPdfOrPicture,
   return {outcome: 'converted', pages, text, converted: bytes}
 }
 
-async function storeRendition({db}: Tx, {keys}: Deps, file: FileTable, {converted, ...reading}: RenderResult): Promise<void> {
+async function storeRendition(
+  {db}: Tx,
+  {keys}: Deps,
+  file: FileTable,
+  {converted, ...reading}: RenderResult,
+): Promise<void> {
   const chunks = Math.ceil((converted?.length ?? 0) / chunkSize)
   for (let at = 0; converted && at < chunks; at += 1) {
     const position = file.chunks + at
     const piece = converted.subarray(at * chunkSize, (at + 1) * chunkSize)
-    await insertFileChunk(db, {fileId: file.id, position, bytes: sealBytes(keys.file, chunkEncryptionContext(file.id, position), piece)})
+    await insertFileChunk(db, {
+      fileId: file.id,
+      position,
+      bytes: sealBytes(keys.file, chunkEncryptionContext(file.id, position), piece),
+    })
   }
   const text = file.sealed ? null : (reading.text ?? '')
   await addRendition(db, {

@@ -1,6 +1,6 @@
 import type {Tx} from '#core'
 import {type Keys, orNotFound} from '#lib'
-import {readFileName, fileTitle, fileTitleOrName, encryptFileTitle} from './file.actions.ts'
+import {encryptFileTitle, fileTitle, fileTitleOrName, readFileName} from './file.actions.ts'
 import {lockFileRow, renditionText, setFileSearchText, setFileTitle} from './file.store.ts'
 import {buildFileSearchText} from './rendition.ts'
 

@@ -13,15 +13,15 @@ import {
 } from '#core'
 import {type Keys, releaseBuffer, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {type NewFile, chunkEncryptionContext, encryptFileName, encryptFileTitle} from './file.actions.ts'
+import {chunkEncryptionContext, encryptFileName, encryptFileTitle, type NewFile} from './file.actions.ts'
 import {
-  readFileChunk,
   clearRenditionText,
+  historyShowsFileNames,
   lockPlainFiles,
   markFileSealed,
+  readFileChunk,
   recordsWithFiles,
   replaceChunk,
-  historyShowsFileNames,
 } from './file.store.ts'
 import type {FileTable} from './tables.ts'
 

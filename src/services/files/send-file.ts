@@ -3,7 +3,7 @@ import {type Deps, recordReadAccess} from '#core'
 import {forbidden} from '#lib'
 import {inlineMediaTypes} from '#lib/file-kinds'
 import type {Ctx} from '#web'
-import {streamFileContent, readFileName} from './file.actions.ts'
+import {readFileName, streamFileContent} from './file.actions.ts'
 import type {FileTable} from './tables.ts'
 
 /** Sends a file; the caller must have checked the permission. Downloads of confidential or sealed files are logged. */

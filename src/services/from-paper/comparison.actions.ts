@@ -16,18 +16,18 @@ import {
 } from '#core'
 import {conflict, forbidden, pluckIds, Refusal} from '#lib'
 import {findAccountActor} from '#services/accounts'
-import {deleteFiles, filesOfRecord, storeFile, readFilesAsUploads} from '#services/files'
+import {deleteFiles, filesOfRecord, readFilesAsUploads, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import {type Ctx, callerWithSubmission, redirectAfterChange, replayFormSubmission, type Upload} from '#web'
-import {loadComparisonForm, listPendingComparisons, filterVisibleComparisons} from './comparison.store.ts'
+import {filterVisibleComparisons, listPendingComparisons, loadComparisonForm} from './comparison.store.ts'
 import {
-  type SignatureClaim,
   type ComparisonTable,
   comparisonPath,
   comparisonSubject,
-  paperComparisonRows,
   type ExcludedComparers,
   fallbackComparerRole,
+  paperComparisonRows,
+  type SignatureClaim,
   type StoredForm,
   sameUnitRoles,
 } from './comparison.ts'
@@ -131,7 +131,9 @@ export const comparisonMiddleware: NonNullable<Module['middleware']> = (deps) =>
     if (!(error instanceof NotCompared)) throw error
     const ctx = request as Ctx
     if (ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
-    const location = await transact(deps, callerWithSubmission(ctx), (tx) => storeComparison(tx, deps, ctx, error.matters))
+    const location = await transact(deps, callerWithSubmission(ctx), (tx) =>
+      storeComparison(tx, deps, ctx, error.matters),
+    )
     await redirectAfterChange(ctx, location, {key: 'paperComparison.stored'})
   }
 }
@@ -145,12 +147,20 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
   const {accountId, officialId, name} = tx.actor
   const recordedBy = accountId ?? ''
   const digest = hashEntries(matters)
-  for (const {id} of await listPendingComparisons(tx.db, {recordedBy, digest})) await closeComparison(tx, id, 'withdrawn')
+  for (const {id} of await listPendingComparisons(tx.db, {recordedBy, digest}))
+    await closeComparison(tx, id, 'withdrawn')
   const roles = sameUnitRoles.filter((team) => hasRole(tx.actor, ...team)).flat()
   if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(fallbackComparerRole)
-  const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies ExcludedComparers)
+  const excluded = JSON.stringify({
+    people: [{accountId, officialId, name}, ...concerned],
+    roles,
+  } satisfies ExcludedComparers)
   const row = {...about, signer: claim.signer, doneOn: claim.doneOn, secret: Number(isSecret), digest, excluded}
-  const id = await paperComparisonRows.add(tx, {...row, recordedBy, recordedOn: tx.today, state: 'waiting'}, 'requested')
+  const id = await paperComparisonRows.add(
+    tx,
+    {...row, recordedBy, recordedOn: tx.today, state: 'waiting'},
+    'requested',
+  )
   const owner = {subject: comparisonSubject, subjectId: id, sealWith: keys}
   const form: StoredForm = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
   for (const upload of state.uploads)

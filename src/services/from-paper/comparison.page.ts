@@ -5,8 +5,19 @@ import {fileById, toFileView} from '#services/files'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import {callout, fact, type PanelLoader} from '#web'
-import {selectPaperComparisons, listComparerNames, loadComparisonForm, filterVisibleComparisons} from './comparison.store.ts'
-import {type SignatureClaim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
+import {
+  filterVisibleComparisons,
+  listComparerNames,
+  loadComparisonForm,
+  selectPaperComparisons,
+} from './comparison.store.ts'
+import {
+  type ComparisonTable,
+  comparisonPath,
+  comparisonsPath,
+  type SignatureClaim,
+  type StoredForm,
+} from './comparison.ts'
 
 export type VisibleComparison = Awaited<ReturnType<typeof filterVisibleComparisons>>[number]
 
@@ -21,7 +32,11 @@ export const listComparisonScanIds = ({uploads, claims}: StoredForm): string[] =
   ...new Set([...uploads.map(({id}) => id), ...claims.flatMap(({fileIds}) => fileIds)]),
 ]
 
-function claimFacts({signer, unverified, doneOn, paperNumber, facts}: SignatureClaim, seesPaper: boolean, t: Translate) {
+function claimFacts(
+  {signer, unverified, doneOn, paperNumber, facts}: SignatureClaim,
+  seesPaper: boolean,
+  t: Translate,
+) {
   return [
     ...(signer
       ? [fact(t('paperRecord.field.signer'), signer, {note: unverified ? t('paperRecord.signer.unverified') : null})]
@@ -55,7 +70,9 @@ async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Pro
 export async function comparisonPage(deps: Deps, row: VisibleComparison, t: Translate) {
   const {id, seesPaper, seesScans, state} = row
   const form = await loadComparisonForm(deps, id)
-  const files = await Promise.all((form && seesScans ? listComparisonScanIds(form) : []).map((each) => fileById(deps.db, each)))
+  const files = await Promise.all(
+    (form && seesScans ? listComparisonScanIds(form) : []).map((each) => fileById(deps.db, each)),
+  )
   const path = comparisonPath(id)
   const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
   const claims = (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)}))

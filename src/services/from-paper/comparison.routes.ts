@@ -5,8 +5,8 @@ import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, callerWithSubmission, field, formGroup, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {closeComparison, confirmComparison} from './comparison.actions.ts'
-import {type VisibleComparison, comparisonBadge, comparisonPage, listComparisonScanIds} from './comparison.page.ts'
-import {selectPaperComparisons, loadComparisonForm, filterVisibleComparisons} from './comparison.store.ts'
+import {comparisonBadge, comparisonPage, listComparisonScanIds, type VisibleComparison} from './comparison.page.ts'
+import {filterVisibleComparisons, loadComparisonForm, selectPaperComparisons} from './comparison.store.ts'
 import {comparisonPath, comparisonsPath} from './comparison.ts'
 
 const comparisonList = (deps: Deps) =>
@@ -36,7 +36,11 @@ const comparisonList = (deps: Deps) =>
  * Loads the comparison in the URL.
  * @throws Refusal not-found; forbidden if the user lacks the access flag `part`
  */
-async function loadComparison({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesScans') {
+async function loadComparison(
+  {params: {id = ''}, state}: Ctx,
+  deps: Deps,
+  part?: 'mayCompare' | 'isTypist' | 'seesScans',
+) {
   const rows = idPattern.test(id) ? await selectPaperComparisons(deps.db).where('id', '=', id).execute() : []
   const [row] = await filterVisibleComparisons(deps, state.caller, rows)
   if (!row) throw notFound()

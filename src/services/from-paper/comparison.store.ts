@@ -5,7 +5,13 @@ import {isTrustedVerifier} from '#services/alerts'
 import {nullIfUnreadable, readWholeFile} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
-import {type ComparisonTable, comparerRoles, fallbackComparerRole, type StoredForm, usualComparerRoles} from './comparison.ts'
+import {
+  type ComparisonTable,
+  comparerRoles,
+  fallbackComparerRole,
+  type StoredForm,
+  usualComparerRoles,
+} from './comparison.ts'
 import {loadPaperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
@@ -25,7 +31,9 @@ export async function loadComparisonForm(deps: Deps, id: string): Promise<Stored
 
 async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
   const {readsAbout} = await loadPaperAct(deps.modules, row.act)
-  return readsAbout?.(deps, caller, row.subjectId) ?? (await findReadableRecordIds(deps, caller.ability, [row])).size > 0
+  return (
+    readsAbout?.(deps, caller, row.subjectId) ?? (await findReadableRecordIds(deps, caller.ability, [row])).size > 0
+  )
 }
 
 /**

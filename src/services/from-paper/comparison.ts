@@ -6,7 +6,7 @@ import {overseerRoles} from '#services/alerts'
 import type {Day} from '#thai'
 import type {RequestState} from '#web'
 import {lateEntriesPath, type PaperFacts} from './paper-record.ts'
-import type {PersonIdentity, DocumentInterests} from './signer.ts'
+import type {DocumentInterests, PersonIdentity} from './signer.ts'
 
 /**
  * A form that needs a second person to verify its scan. `label` is a message key, `digest` is a hash of the form's
@@ -44,7 +44,11 @@ declare module '#core' {
      * Returns whether this secret record concerns the person, or null if that is unknown. A second person who may not
      * read the record is shown one of its documents only if the result is false.
      */
-    concernsPerson?(deps: Pick<Deps, 'db' | 'modules' | 'clock'>, person: PersonIdentity, id: string): Promise<boolean | null>
+    concernsPerson?(
+      deps: Pick<Deps, 'db' | 'modules' | 'clock'>,
+      person: PersonIdentity,
+      id: string,
+    ): Promise<boolean | null>
   }
 }
 
@@ -114,4 +118,9 @@ export type SignatureClaim = PaperFacts &
  * A submitted form that awaits verification, stored as an encrypted file with the comparison's id. `uploads` lists the
  * files submitted with the form.
  */
-export type StoredForm = {url: string; body: RequestState['body']; uploads: {field: string; id: string}[]; claims: SignatureClaim[]}
+export type StoredForm = {
+  url: string
+  body: RequestState['body']
+  uploads: {field: string; id: string}[]
+  claims: SignatureClaim[]
+}

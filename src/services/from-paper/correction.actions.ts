@@ -2,10 +2,17 @@
 import {type Ability, assertUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {findReadableRecordIds} from '#services/history'
-import {assertActNotInFuture, toPaperEventFields, markPaperEntryWithdrawn, removeScans, storeScans, type WrongScans} from './paper-record.actions.ts'
+import {
+  assertActNotInFuture,
+  markPaperEntryWithdrawn,
+  removeScans,
+  storeScans,
+  toPaperEventFields,
+  type WrongScans,
+} from './paper-record.actions.ts'
 import {entriesWithScan, lockPaperEntry, updatePaperEntry} from './paper-record.store.ts'
-import {buildPaperEvent, type ScannedPaper, type PaperRecordTable, loadPaperAct, parseScanIds} from './paper-record.ts'
-import {verifyPaperSignature, buildRecordingContext} from './signature.actions.ts'
+import {buildPaperEvent, loadPaperAct, type PaperRecordTable, parseScanIds, type ScannedPaper} from './paper-record.ts'
+import {buildRecordingContext, verifyPaperSignature} from './signature.actions.ts'
 import {isOwnMatter} from './signer.ts'
 
 /**
@@ -34,7 +41,8 @@ async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
  */
 async function replaceWrongScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input: Correction): Promise<string> {
   const {wrongScans} = input
-  if (!wrongScans.every((id) => parseScanIds(entry).includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
+  if (!wrongScans.every((id) => parseScanIds(entry).includes(id)))
+    throw invalidField('wrongScans', 'form.choiceUnknown')
   await removeScans(tx, entry.subject, entry.subjectId, input)
   const added = await storeScans(tx, deps, entry, input.scans)
   const replaced = (row: PaperRecordTable) =>
@@ -61,12 +69,18 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
     if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
     assertActNotInFuture(tx, doneOn)
     await act.correct?.(tx, entry, facts, deps)
-    tx.record({...buildPaperEvent('corrected', entry), before: toPaperEventFields(entry), after: toPaperEventFields(facts), reason})
+    tx.record({
+      ...buildPaperEvent('corrected', entry),
+      before: toPaperEventFields(entry),
+      after: toPaperEventFields(facts),
+      reason,
+    })
   }
   const fileIds = parseScanIds(entry).filter((id) => !input.wrongScans.includes(id))
   const losesGuardedScan =
     input.wrongScans.length > 0 &&
-    (entry.comparedByName !== null || isOwnMatter(tx.actor, (await act.power?.(buildRecordingContext(tx, deps), entry)) ?? {}))
+    (entry.comparedByName !== null ||
+      isOwnMatter(tx.actor, (await act.power?.(buildRecordingContext(tx, deps), entry)) ?? {}))
   const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
   const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
   const signature = isSignedAnew && (await verifyPaperSignature(tx, deps, {...entry, ...facts}, shown))

@@ -2,7 +2,7 @@
 // and scans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {comparisonMiddleware, comparisonGuardListener} from './comparison.actions.ts'
+import {comparisonGuardListener, comparisonMiddleware} from './comparison.actions.ts'
 import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
 import {comparerRoles, comparisonsPath, usualComparerRoles} from './comparison.ts'
 import {recordBackdatedEntries} from './paper-record.actions.ts'
@@ -17,28 +17,28 @@ export {
   markFromPaper,
   noteLateEntry,
   noteSignature,
-  replacePaperEntry,
   removeScans,
+  replacePaperEntry,
   restoreLatestPaperEntry,
   withdrawPaperEntries,
   withdrawSignatures,
 } from './paper-record.actions.ts'
-export {paperFields, requiredScansField, buildScanOptions, scanKinds, wrongScansField} from './paper-record.fields.ts'
+export {buildScanOptions, paperFields, requiredScansField, scanKinds, wrongScansField} from './paper-record.fields.ts'
 export {listPaperEntries} from './paper-record.store.ts'
-export type {PaperActTarget, ScannedPaper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
-export {paperEntryPath, loadPaperAct, parseScanIds} from './paper-record.ts'
+export type {PaperAct, PaperActTarget, PaperFacts, PaperRecordTable, ScannedPaper} from './paper-record.ts'
+export {loadPaperAct, paperEntryPath, parseScanIds} from './paper-record.ts'
 export {buildRecordingContext} from './signature.actions.ts'
-export {offerSigners, type SignerNotes, loadSignerNotes, signerWidget} from './signer.page.ts'
+export {loadSignerNotes, offerSigners, type SignerNotes, signerWidget} from './signer.page.ts'
 export {
-  findSignerConflict,
   type AuthorisedSigner,
+  type DocumentInterests,
+  findSignerConflict,
   identifySigner,
   isOwnMatter,
   isSamePerson,
   type PersonIdentity,
-  type SigningPolicy,
-  type DocumentInterests,
   type RecordingContext,
+  type SigningPolicy,
 } from './signer.ts'
 
 export const fromPaper: Module = {

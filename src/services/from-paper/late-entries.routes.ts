@@ -2,12 +2,18 @@
 // signer.
 
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
-import {type DisclosedRow, loadDisclosedNames, describeEventType, applyDisclosureRules} from '#services/history'
+import {applyDisclosureRules, type DisclosedRow, describeEventType, loadDisclosedNames} from '#services/history'
 import {plainList} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type PageReader, parseQueryParams, withQuery} from '#web'
 import {selectEntriesSignedBy, selectOverseenEntries} from './paper-record.store.ts'
-import {loadPaperActLabel, lateEntriesPath, monthlySignatureSheetPath, ownEntriesPath, type PaperRecordTable} from './paper-record.ts'
+import {
+  lateEntriesPath,
+  loadPaperActLabel,
+  monthlySignatureSheetPath,
+  ownEntriesPath,
+  type PaperRecordTable,
+} from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
 type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof selectOverseenEntries>}
@@ -16,7 +22,8 @@ const batchSize = 500
 
 /** The filter choices: the list can be limited to entries recorded more than this many days late. */
 const delayFilterDays = [0, 7, 30]
-const readDelayFilter = (ctx: Ctx): number => delayFilterDays.find((days) => String(days) === parseQueryParams(ctx).over) ?? 0
+const readDelayFilter = (ctx: Ctx): number =>
+  delayFilterDays.find((days) => String(days) === parseQueryParams(ctx).over) ?? 0
 const countDelayDays = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
 /**
@@ -35,7 +42,9 @@ async function loadVisibleEntries(deps: Deps, ability: Ability, {offset, limit, 
 }
 
 const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
-  deps.modules.some(({paperActs}) => paperActs?.[entry.act]) ? t(await loadPaperActLabel(deps, entry)) : describeEventType(entry.act, t)
+  deps.modules.some(({paperActs}) => paperActs?.[entry.act])
+    ? t(await loadPaperActLabel(deps, entry))
+    : describeEventType(entry.act, t)
 
 /**
  * Builds the rows of the list. For a record that the auditor may not read, a row shows the record type, the dates, the
@@ -82,7 +91,9 @@ export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
     lead: isOwn ? 'paperRecord.mine.lead' : 'paperRecord.lead',
     allows: (ability) => isOwn || canSome(ability, 'list', 'PaperRecord'),
     items(reader, range, ctx) {
-      const query = isOwn ? selectEntriesSignedBy(deps.db, ctx.state.caller.actor) : selectOverseenEntries(deps.db, reader.ability)
+      const query = isOwn
+        ? selectEntriesSignedBy(deps.db, ctx.state.caller.actor)
+        : selectOverseenEntries(deps.db, reader.ability)
       return buildLateEntryRows(deps, reader, {...range, query, over: readDelayFilter(ctx)})
     },
     place: ({t}, _, ctx) => ({

@@ -6,13 +6,20 @@ import {notFound} from '#lib'
 import {alertRows, readableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
 import {filesOfRecord} from '#services/files'
-import {type DisclosedRow, loadDisclosedNames, applyDisclosureRules} from '#services/history'
+import {applyDisclosureRules, type DisclosedRow, loadDisclosedNames} from '#services/history'
 import {readSetting} from '#services/settings'
 import {addDays, type Day, formatDay, formatMonth} from '#thai'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import {selectPaperComparisons} from './comparison.store.ts'
 import {selectOverseenEntries, selectOverseenUnits} from './paper-record.store.ts'
-import {loadPaperActLabel, lateEntriesPath, monthlySignatureSheetPath, type PaperRecordTable, loadPaperAct, parseScanIds} from './paper-record.ts'
+import {
+  lateEntriesPath,
+  loadPaperAct,
+  loadPaperActLabel,
+  monthlySignatureSheetPath,
+  type PaperRecordTable,
+  parseScanIds,
+} from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
 const t = translator('th')

@@ -1,20 +1,26 @@
 import {type Alert, type Deps, type NewEvent, recordKinds, type Tx} from '#core'
-import {conflict, pluckIds, invalidField, newId} from '#lib'
+import {conflict, invalidField, newId, pluckIds} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {insertPaperEntry, findLatestPaperEntry, listPaperEntries, listPaperSignatures, updatePaperEntry} from './paper-record.store.ts'
 import {
-  type PaperActTarget,
+  findLatestPaperEntry,
+  insertPaperEntry,
+  listPaperEntries,
+  listPaperSignatures,
+  updatePaperEntry,
+} from './paper-record.store.ts'
+import {
   buildPaperEvent,
-  type ScannedPaper,
+  loadPaperAct,
+  type PaperActTarget,
   type PaperFacts,
   type PaperRecordTable,
-  loadPaperAct,
   parseScanIds,
+  type ScannedPaper,
 } from './paper-record.ts'
-import {verifyPaperSignature, type SignerOptions} from './signature.actions.ts'
+import {type SignerOptions, verifyPaperSignature} from './signature.actions.ts'
 
 /**
  * Converts a document's details to audit event fields. The fields are prefixed, because the event appears in the
@@ -122,7 +128,12 @@ export async function noteSignature(
   if (facts.doneOn < tx.today) tx.record({...buildPaperEvent('late', entry), after: {paperDay: facts.doneOn}})
 }
 
-type EntryReplacement = {label: string; reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
+type EntryReplacement = {
+  label: string
+  reason: string
+  facts: NonNullable<SignerOptions['facts']>
+  alert: Alert | undefined
+}
 
 /**
  * Withdraws an entry and records it again with the same scans, after its signed text was corrected. The signature
@@ -199,7 +210,11 @@ type WithdrawalTarget = {act?: string; subject: string; id: string; partId?: str
  * Withdraws the entries recorded from paper for a record or one of its parts. A module calls this when it withdraws
  * that record or part as a mistake.
  */
-export async function withdrawPaperEntries(tx: Tx, {subject, id, partId, act}: WithdrawalTarget, reason: string): Promise<void> {
+export async function withdrawPaperEntries(
+  tx: Tx,
+  {subject, id, partId, act}: WithdrawalTarget,
+  reason: string,
+): Promise<void> {
   for (const entry of await listPaperEntries(tx.db, {subject, id}))
     if ((partId === undefined || entry.partId === partId) && (!act || entry.act === act))
       await markPaperEntryWithdrawn(tx, entry, reason)
@@ -209,7 +224,11 @@ export async function withdrawPaperEntries(tx: Tx, {subject, id, partId, act}: W
  * Restores the latest entry recorded from paper when a module reinstates the record. Earlier entries stay withdrawn,
  * because corrections replaced them.
  */
-export async function restoreLatestPaperEntry(tx: Tx, record: {subject: string; id: string}, reason: string): Promise<void> {
+export async function restoreLatestPaperEntry(
+  tx: Tx,
+  record: {subject: string; id: string},
+  reason: string,
+): Promise<void> {
   const entry = await findLatestPaperEntry(tx.db, record)
   if (!entry?.withdrawnOn) return
   await updatePaperEntry(tx.db, entry, {withdrawnOn: null})

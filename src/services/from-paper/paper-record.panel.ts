@@ -5,7 +5,7 @@ import {listFileViewsForUser} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import type {PanelLoader} from '#web'
 import {listPaperEntries} from './paper-record.store.ts'
-import {loadPaperActLabel, paperEntryPath, loadPaperAct, parseScanIds} from './paper-record.ts'
+import {loadPaperAct, loadPaperActLabel, paperEntryPath, parseScanIds} from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
 export const paperPanels: PanelLoader = async (deps, {ability}, record, lang) => {

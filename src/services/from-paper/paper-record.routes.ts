@@ -9,9 +9,9 @@ import {comparisonRoutes} from './comparison.routes.ts'
 import {correctPaperEntry, requireEditableAct, withdrawPaperEntry} from './correction.actions.ts'
 import {lateEntryList} from './late-entries.routes.ts'
 import {showMonthlySignatureSheet} from './month.paper.ts'
-import {paperFields, buildScanOptions, wrongScansField} from './paper-record.fields.ts'
+import {buildScanOptions, paperFields, wrongScansField} from './paper-record.fields.ts'
 import {paperEntryById} from './paper-record.store.ts'
-import {loadPaperActLabel, paperEntryPath, monthlySignatureSheetPath, parseScanIds} from './paper-record.ts'
+import {loadPaperActLabel, monthlySignatureSheetPath, paperEntryPath, parseScanIds} from './paper-record.ts'
 import {offerSigners} from './signer.page.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
@@ -19,7 +19,12 @@ async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const act = await requireEditableAct(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
   const name = (await kind?.names?.(deps.db, [entry.subjectId], state.lang))?.get(entry.subjectId)
-  return {entry, act: {...act, label: await loadPaperActLabel(deps, entry)}, name, href: kind?.href?.(entry.subjectId) ?? '/'}
+  return {
+    entry,
+    act: {...act, label: await loadPaperActLabel(deps, entry)},
+    name,
+    href: kind?.href?.(entry.subjectId) ?? '/',
+  }
 }
 
 type LoadedEntry = Awaited<ReturnType<typeof loadEntry>>
@@ -40,7 +45,8 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
     },
     version: ({entry}: LoadedEntry) => entry.version,
     lead: ({act, entry}: LoadedEntry, t: Translate) => ({act: t(act.label), day: entry.doneOn}),
-    follows: async (db: Deps['db'], {act, entry}: LoadedEntry, t: Translate) => (await act.follows?.(db, entry, t)) ?? [],
+    follows: async (db: Deps['db'], {act, entry}: LoadedEntry, t: Translate) =>
+      (await act.follows?.(db, entry, t)) ?? [],
   }
   form('correction', {
     ...common,

@@ -1,7 +1,8 @@
 import {type Ability, type Actor, cachedQuery, lockRow, type Reader, updateRow, visible, type Writer} from '#core'
 import type {PaperRecordTable} from './paper-record.ts'
 
-export const insertPaperEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
+export const insertPaperEntry = (db: Writer, row: PaperRecordTable) =>
+  db.insertInto('paperRecord').values(row).execute()
 
 export const updatePaperEntry = (db: Writer, row: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
   updateRow(db, 'paperRecord', row, changes)

@@ -3,7 +3,7 @@ import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from 
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
-import type {SigningPolicy, RecordingContext} from './signer.ts'
+import type {RecordingContext, SigningPolicy} from './signer.ts'
 
 /**
  * An act recorded from paper or after its date. `act` is a key of `paperActs`, or the event type of an ordinary form.
@@ -111,7 +111,10 @@ export async function loadPaperAct(modules: readonly Module[], name: string): Pr
   return load()
 }
 
-export async function loadPaperActLabel(deps: Pick<RecordingContext, 'db' | 'modules'>, {act, subjectId}: PaperRecordTable) {
+export async function loadPaperActLabel(
+  deps: Pick<RecordingContext, 'db' | 'modules'>,
+  {act, subjectId}: PaperRecordTable,
+) {
   const {label, labelOf} = await loadPaperAct(deps.modules, act)
   return (await labelOf?.(deps, subjectId)) ?? label
 }

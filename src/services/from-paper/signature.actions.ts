@@ -3,9 +3,15 @@
 import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
 import {overseerAccounts} from '#services/accounts'
-import {markForComparison, getComparerName, getFormEntryDate} from './comparison.actions.ts'
-import {loadPaperActLabel, buildPaperEvent, type PaperRecordTable, loadPaperAct} from './paper-record.ts'
-import {type AuthorisedSigner, identifySigner, isOwnMatter, type SigningPolicy, type RecordingContext} from './signer.ts'
+import {getComparerName, getFormEntryDate, markForComparison} from './comparison.actions.ts'
+import {buildPaperEvent, loadPaperAct, loadPaperActLabel, type PaperRecordTable} from './paper-record.ts'
+import {
+  type AuthorisedSigner,
+  identifySigner,
+  isOwnMatter,
+  type RecordingContext,
+  type SigningPolicy,
+} from './signer.ts'
 
 export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): RecordingContext => ({...deps, db, actor})
 
@@ -51,7 +57,8 @@ function recordAlertOnce(tx: Tx, event: NewEvent): void {
 export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
   const typing = buildRecordingContext(tx, deps)
-  const power = options.power ?? (await (await loadPaperAct(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
+  const power =
+    options.power ?? (await (await loadPaperAct(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
   const isTyped = signer !== null && !options.holder
   const {
     holder = options.holder,
@@ -67,7 +74,11 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
     if (unverified && !isOutsider) {
       const concerns =
         (await overseerAccounts(tx.db, tx.today)).find((each) => isOwnMatter(each, power))?.accountId ?? null
-      recordAlertOnce(tx, {...buildPaperEvent('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
+      recordAlertOnce(tx, {
+        ...buildPaperEvent('unverified', entry),
+        after: {paperSigner: signer},
+        alert: {...alert, concerns},
+      })
     }
     if (!power.alert) return {...columns, comparedByName: null}
     // An entry that an earlier release left waiting is still verified by a second person.

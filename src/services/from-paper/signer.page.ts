@@ -4,8 +4,8 @@ import {addDays, type Day} from '#thai'
 import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
 import {listPaperSignatures} from './paper-record.store.ts'
-import {type PaperRecordTable, loadPaperAct} from './paper-record.ts'
-import {findSignerConflict, isSamePerson, type SigningPolicy, type RecordingContext} from './signer.ts'
+import {loadPaperAct, type PaperRecordTable} from './paper-record.ts'
+import {findSignerConflict, isSamePerson, type RecordingContext, type SigningPolicy} from './signer.ts'
 
 /**
  * Builds the widget that suggests signer names. Until a date is entered, it suggests the authorised signers of today
@@ -16,7 +16,9 @@ export async function signerWidget({actor, clock}: RecordingContext, power: Sign
   const day = thaiDate().safeParse(typedDay).data
   const days = day ? [day] : [0, -120, -365].map((back) => addDays(clock.today(), back))
   const byDay = await Promise.all(days.map(power.holders))
-  const free = byDay.flat().filter((holder) => !findSignerConflict(actor, power, (person) => isSamePerson(person, holder)))
+  const free = byDay
+    .flat()
+    .filter((holder) => !findSignerConflict(actor, power, (person) => isSamePerson(person, holder)))
   const suggestions = [...new Set(free.map(({name}) => name))]
   if (suggestions.length === 0) return {help: 'paperRecord.signer.noneKnown'}
   const present = free.filter((holder) => byDay[0]?.includes(holder))

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
 import {approverOffices, type Reader} from '#core'
-import {type Day, fullName, mentionsName, nameLetters, listCurrentAndFormerNames} from '#thai'
+import {type Day, fullName, listCurrentAndFormerNames, mentionsName, nameLetters} from '#thai'
 
 /**
  * Finds the officials and account owners whose name appears in a text. `unitIds` holds an official's unit and its

@@ -12,7 +12,12 @@ export type PersonIdentity = {name: string; accountId?: string | null; officialI
  * behalf of the post holder. `isByConcernedUnits` means that the mandate covers only some agencies, so it does not show
  * who held the office.
  */
-export type AuthorisedSigner = PersonIdentity & {id: string | null; office?: Office; mandate?: object | null; isByConcernedUnits?: true}
+export type AuthorisedSigner = PersonIdentity & {
+  id: string | null
+  office?: Office
+  mandate?: object | null
+  isByConcernedUnits?: true
+}
 
 /**
  * The user who records a document, and the dependencies needed to check its signer. Inside a transaction, `db` is the
@@ -88,7 +93,11 @@ export const isOwnMatter = (actor: PersonIdentity, stake: DocumentInterests): bo
  * Returns an error if the signer is the recording user or an interested person, regardless of signing authority.
  * `isSigner` tests whether a person is the signer.
  */
-export function findSignerConflict(actor: Actor, power: Omit<SigningPolicy, 'holders'>, isSigner: (person: PersonIdentity) => boolean): Message | null {
+export function findSignerConflict(
+  actor: Actor,
+  power: Omit<SigningPolicy, 'holders'>,
+  isSigner: (person: PersonIdentity) => boolean,
+): Message | null {
   if (!power.allowsTypist && isSigner(actor)) return {key: 'paperRecord.signer.typist'}
   return listInterestedPeople(power).some(isSigner) ? {key: 'paperRecord.signer.concerned'} : null
 }
@@ -100,7 +109,12 @@ export function findSignerConflict(actor: Actor, power: Omit<SigningPolicy, 'hol
 export type SignerIdentification = {holder?: AuthorisedSigner; problem?: Message; isOutsider?: boolean}
 
 /** Identifies the person behind an entered name, and checks that they were authorised to sign on that date. */
-export async function identifySigner(typing: RecordingContext, power: SigningPolicy, typed: string, day: Day): Promise<SignerIdentification> {
+export async function identifySigner(
+  typing: RecordingContext,
+  power: SigningPolicy,
+  typed: string,
+  day: Day,
+): Promise<SignerIdentification> {
   if (nameLetters(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
   const {actor, db, clock} = typing
   const isNamed = ({name}: PersonIdentity) => mentionsName(typed, name)
@@ -111,12 +125,17 @@ export async function identifySigner(typing: RecordingContext, power: SigningPol
   const renamed = known.length === 1 ? holders.find((each) => isSamePerson(each, known[0]!)) : undefined
   const holder = exact ?? holders.find(isNamed) ?? renamed
   const meant: PersonIdentity[] = holder ? [holder, ...known] : known
-  const isSigner = (person: PersonIdentity) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
+  const isSigner = (person: PersonIdentity) =>
+    (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
   // If the records of the office begin after that date, they cannot rule out that today's post holder was already in
   // office.
   const tookOfficeUnseen =
     holders.every((each) => each.isByConcernedUnits) && (await power.holders(clock.today())).some(isNamed)
-  const problem = findSignerConflict(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isSigner)
+  const problem = findSignerConflict(
+    actor,
+    {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})},
+    isSigner,
+  )
   if (problem) return {problem}
   if (holder) return {holder}
   if (known.length === 0) return {isOutsider: power.isOutside === true}

@@ -1,3 +1,9 @@
 // Collects a person's responsibilities from all modules, so that they can be handed over to a successor.
-export type {ResponsibilityHolder, ResponsibilityTransfer, Responsibility, ResponsibilityKind, TransferObstacle} from './responsibility.ts'
+export type {
+  Responsibility,
+  ResponsibilityHolder,
+  ResponsibilityKind,
+  ResponsibilityTransfer,
+  TransferObstacle,
+} from './responsibility.ts'
 export {readUnitStatus, type UnitStatus} from './unit-status.ts'

@@ -28,7 +28,13 @@ export type Responsibility = {
  * The transfer of one responsibility. `day` is the successor's start date. `to` is null only for a type with
  * `mayLapse`.
  */
-export type ResponsibilityTransfer = {id: string; from: ResponsibilityHolder; to: ResponsibilityHolder | null; day: Day; reason: string}
+export type ResponsibilityTransfer = {
+  id: string
+  from: ResponsibilityHolder
+  to: ResponsibilityHolder | null
+  day: Day
+  reason: string
+}
 
 /** Why a transfer is not in effect. `waiting` means that a second person has not confirmed it yet. */
 export type TransferObstacle = 'waiting' | 'refused' | 'revoked'
@@ -73,7 +79,12 @@ export type ResponsibilityKind = {
    * Lists the responsibilities transferred to `to` from `day` that are not in effect, each under the id it had with
    * `from`.
    */
-  setbacks?(db: Reader, from: ResponsibilityHolder, to: ResponsibilityHolder, day: Day): Promise<{id: string; setback: TransferObstacle}[]>
+  setbacks?(
+    db: Reader,
+    from: ResponsibilityHolder,
+    to: ResponsibilityHolder,
+    day: Day,
+  ): Promise<{id: string; setback: TransferObstacle}[]>
 }
 
 declare module '#core' {

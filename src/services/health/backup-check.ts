@@ -4,9 +4,9 @@ import {dirname} from 'node:path'
 import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
 import {hourMs, readJson} from '#lib'
 import {findFirstEventTime, findLastBackupTime, makeBackupJob, recordedBackupFiles} from '#services/backup'
-import {formatJobFailure, findLastJobAttempt} from '#services/jobs'
+import {findLastJobAttempt, formatJobFailure} from '#services/jobs'
 import {bangkokDay, type Lang} from '#thai'
-import {type HealthResult, buildHealthResult, type HealthCheck} from './check.ts'
+import {buildHealthResult, type HealthCheck, type HealthResult} from './check.ts'
 import {findFolderProblem} from './folders.ts'
 
 /**
@@ -39,9 +39,11 @@ export const checkLastBackup: HealthCheck = async (deps, lang) => {
   const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? maxBackupAgeMs.nightly : maxBackupAgeMs.byHand)
   // A backup taken before migrating an earlier version's data records no event, so the date of the last backup is
   // unknown.
-  if (isOld && (await pendingMigrations(db)).length > 0) return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
+  if (isOld && (await pendingMigrations(db)).length > 0)
+    return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
-  if (last) return buildHealthResult(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})
+  if (last)
+    return buildHealthResult(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})
   const none = folder
     ? buildHealthResult(false, isOld ? 'health.backup.missed' : 'health.backup.soon', {folder})
     : buildHealthResult(false, 'health.backup.none', how)

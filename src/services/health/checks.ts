@@ -12,27 +12,32 @@ import {
 } from '#core'
 import {addMs, dayMs, hourMs} from '#lib'
 import {countProblemJobs} from '#services/jobs'
-import {isMailEnabled, checkMailDelivery} from '#services/mail'
+import {checkMailDelivery, isMailEnabled} from '#services/mail'
 import type {Lang} from '#thai'
 import {checkLastBackup} from './backup-check.ts'
-import {type HealthResult, buildHealthResult, type HealthCheckReport, type HealthCheck} from './check.ts'
+import {buildHealthResult, type HealthCheck, type HealthCheckReport, type HealthResult} from './check.ts'
 import {readTrustedTime} from './clock.store.ts'
 import {findSystemClockProblem, lastEventTime} from './clock.ts'
 import {checkBackupDisk, checkDataDisk} from './disk-checks.ts'
 import {listFolderProblems} from './folders.ts'
-import {hasSentMail, countMailDueBefore} from './health.store.ts'
+import {countMailDueBefore, hasSentMail} from './health.store.ts'
 
 /**
  * Reports whether every secret record has a reader who has signed in. `readers` lists the permitted readers of each
  * record. The administrator may be the accused, so the message does not reveal whether there are any such records, or
  * how many.
  */
-export function checkSecretRecordReaders(readers: readonly {lastSignInAt?: string | null}[][], key: string): HealthResult {
-  if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt))) return buildHealthResult(true, 'health.hasReaders')
+export function checkSecretRecordReaders(
+  readers: readonly {lastSignInAt?: string | null}[][],
+  key: string,
+): HealthResult {
+  if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt)))
+    return buildHealthResult(true, 'health.hasReaders')
   return {ok: false, pending: readers.every((some) => some.length > 0), message: {key}}
 }
 
-const database: HealthCheck = async ({db}) => buildHealthResult(true, 'health.database.ok', {version: await databaseVersion(db)})
+const database: HealthCheck = async ({db}) =>
+  buildHealthResult(true, 'health.database.ok', {version: await databaseVersion(db)})
 
 const migrateCommand = `${cliCommand} migrate`
 
@@ -60,7 +65,8 @@ const guard: HealthCheck = async ({db}) => {
 const secret: HealthCheck = async ({config: {secretFile: file}}) => {
   const {mode} = await stat(file)
   // Windows protects files with access control lists, which Node.js cannot read.
-  if (process.platform === 'win32') return {...buildHealthResult(true, 'health.secret.unchecked', {file}), caveat: 'unchecked'}
+  if (process.platform === 'win32')
+    return {...buildHealthResult(true, 'health.secret.unchecked', {file}), caveat: 'unchecked'}
   if ((mode & 0o077) === 0) return buildHealthResult(true, 'health.secret.ok')
   return buildHealthResult(false, 'health.secret.open', {file, command: `chmod 600 ${file}`})
 }
@@ -72,7 +78,9 @@ const jobs: HealthCheck = async ({db, clock}) => {
   const dayAgo = addMs(clock.now(), -dayMs)
   const {overdue, failed} = await countProblemJobs(db, {late, since: dayAgo})
   if (overdue > 0) return buildHealthResult(false, 'health.jobs.overdue', {count: overdue})
-  return failed > 0 ? buildHealthResult(false, 'health.jobs.failed', {count: failed}) : buildHealthResult(true, 'health.jobs.ok')
+  return failed > 0
+    ? buildHealthResult(false, 'health.jobs.failed', {count: failed})
+    : buildHealthResult(true, 'health.jobs.ok')
 }
 
 const folders: HealthCheck = async ({config}, lang) => {
@@ -111,7 +119,10 @@ const clock: HealthCheck = async (deps) => {
 const node: HealthCheck = async () => {
   const path = process.execPath
   const isBundled = /node_modules[\\/]node-/.test(path)
-  return buildHealthResult(true, isBundled ? 'health.node.bundled' : 'health.node.own', {version: process.versions.node, path})
+  return buildHealthResult(true, isBundled ? 'health.node.bundled' : 'health.node.own', {
+    version: process.versions.node,
+    path,
+  })
 }
 
 const checks = {
@@ -144,7 +155,8 @@ export async function runHealthChecks(deps: Deps, lang: Lang = 'th'): Promise<He
         caveat = null,
         message,
       } = await ask(deps, lang).catch(async (error: unknown): Promise<HealthResult> => {
-        const isOld = (isMissingTableError(error) || isMissingColumnError(error)) && (await pendingMigrations(deps.db)).length > 0
+        const isOld =
+          (isMissingTableError(error) || isMissingColumnError(error)) && (await pendingMigrations(deps.db)).length > 0
         if (isOld) return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
         const {code, message: why} = error as {code?: string; message?: string}
         return buildHealthResult(false, 'health.impossible', {why: code ?? why ?? ''})

@@ -2,7 +2,7 @@ import {type Caller, can, type Deps, transact} from '#core'
 import {forbidden, hasClockLeapt, invalidField, newId, setTrustedTime} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {storeTrustedTime} from './clock.store.ts'
-import {findBuddhistYearProblem, clockReadings, evaluateSystemClock} from './clock.ts'
+import {clockReadings, evaluateSystemClock, findBuddhistYearProblem} from './clock.ts'
 
 /**
  * Accepts the system clock after a time jump. The user enters `day` from a calendar, so that a wrong clock is not

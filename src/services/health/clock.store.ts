@@ -29,7 +29,8 @@ export const advanceTrustedTime = (db: Kysely<Database>, from: string | null, at
     ? db.insertInto('trustedTime').values({name, at}).execute()
     : db.updateTable('trustedTime').set({at}).where('at', '=', from).execute()
 
-export const storeTrustedTime = (db: Writer, at: string) => upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
+export const storeTrustedTime = (db: Writer, at: string) =>
+  upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
 
 export const selectClockConfirmations = (db: Reader) =>
   db.selectFrom('event').select('subjectId as id').where('subject', '=', 'Health')

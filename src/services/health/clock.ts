@@ -2,17 +2,25 @@
 // database.
 import {setTimeout as pause} from 'node:timers/promises'
 import {decodeTime} from 'ulid'
-import {cliCommand, type Deps, isMissingTableError, isRestoring, findNewestEventId, type Reader, translator} from '#core'
+import {
+  cliCommand,
+  type Deps,
+  findNewestEventId,
+  isMissingTableError,
+  isRestoring,
+  type Reader,
+  translator,
+} from '#core'
 import {
   clockDriftMs,
   dayMs,
   hasClockLeapt,
-  isBuddhistClock,
   hasClockLeaptSince,
+  isBuddhistClock,
   type Message,
   minuteMs,
-  trustedNow,
   setTrustedTime,
+  trustedNow,
 } from '#lib'
 import {advanceTrustedTime, readTrustedTime} from './clock.store.ts'
 
@@ -41,7 +49,8 @@ export const lastEventTime = (db: Reader): Promise<number | null> =>
 export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)
   const last = stored === null ? await lastEventTime(db) : Date.parse(stored)
-  if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined)) setTrustedTime(Date.now())
+  if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined))
+    setTrustedTime(Date.now())
   else {
     // The time is stored only once a minute, and new events must sort after the events of that minute.
     const newest = (await lastEventTime(db)) ?? last

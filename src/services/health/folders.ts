@@ -2,7 +2,7 @@
 import {access, constants, rm, stat, writeFile} from 'node:fs/promises'
 import {dirname, join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Config, translator, listOutputFolders} from '#core'
+import {type Config, listOutputFolders, translator} from '#core'
 import {newId} from '#lib'
 import {describeErrorCause} from '#services/jobs'
 import type {Lang} from '#thai'
@@ -57,6 +57,8 @@ export async function findFolderProblem(setting: string, folder: string, lang: L
 
 /** One sentence for each folder that cannot be written to. */
 export async function listFolderProblems(config: Config, lang: Lang): Promise<string[]> {
-  const found = await Promise.all(listOutputFolders(config).map(([name, folder]) => findFolderProblem(name, folder, lang)))
+  const found = await Promise.all(
+    listOutputFolders(config).map(([name, folder]) => findFolderProblem(name, folder, lang)),
+  )
   return found.filter((line) => line !== null)
 }

@@ -5,10 +5,10 @@ import {formatFileSize} from '#services/files'
 import {formatJobFailure, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
 import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
-import {type HealthCheckReport, type CheckStatus, needsAttention, statusOfCheck} from './check.ts'
+import {type CheckStatus, type HealthCheckReport, needsAttention, statusOfCheck} from './check.ts'
 import {runHealthChecks} from './checks.ts'
 import {confirmSystemDate} from './clock.actions.ts'
-import {findBuddhistYearProblem, clockPath, clockReadings} from './clock.ts'
+import {clockPath, clockReadings, findBuddhistYearProblem} from './clock.ts'
 
 /**
  * Registers the administrator's `/health` page and the clock confirmation form. Requests without a session are answered
@@ -104,7 +104,10 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
       .map(({table, rows}) => ({table, rows: rows - (rows % rowCountRounding)}))
       .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
       .slice(0, maxTables)
-      .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || rowCountRounding).toLocaleString('en')}`})),
+      .map(({table, rows}) => ({
+        table,
+        rows: `${rows === 0 ? '< ' : ''}${(rows || rowCountRounding).toLocaleString('en')}`,
+      })),
   }
 }
 

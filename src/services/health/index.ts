@@ -19,9 +19,9 @@ declare module '#core' {
 }
 
 export {type CheckStatus, type HealthCheck, needsAttention, statusOfCheck} from './check.ts'
-export {runHealthChecks, checkSecretRecordReaders} from './checks.ts'
+export {checkSecretRecordReaders, runHealthChecks} from './checks.ts'
 export {confirmSystemDate} from './clock.actions.ts'
-export {syncTrustedTime, evaluateSystemClock, assertGregorianClock, watchClock} from './clock.ts'
+export {assertGregorianClock, evaluateSystemClock, syncTrustedTime, watchClock} from './clock.ts'
 export {listFolderProblems} from './folders.ts'
 
 /** Creates the metrics middleware lazily, so that prom-client is loaded only if metrics are enabled. */

@@ -55,7 +55,12 @@ async function collectInstallationMetrics(deps: Deps): Promise<string> {
   const gauge = (name: string, help: string, ...labelNames: string[]) =>
     new Gauge({name: `mukda_${name}`, help, labelNames, registers: [registry]})
   const read = await Promise.race([
-    Promise.all([runHealthChecks(deps), jobCounts(db), findLastBackupTime(db), countMailDueBefore(db, clock.now())]).catch(() => null),
+    Promise.all([
+      runHealthChecks(deps),
+      jobCounts(db),
+      findLastBackupTime(db),
+      countMailDueBefore(db, clock.now()),
+    ]).catch(() => null),
     pause(databaseTimeoutMs, null, {ref: false}),
   ])
   gauge('database_up', 'Whether the database answers.').set(read ? 1 : 0)

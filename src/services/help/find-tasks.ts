@@ -2,7 +2,7 @@
 import type {Actor} from '#core'
 import {createObjectCache} from '#lib'
 import {type Lang, searchText, splitWords} from '#thai'
-import {guideNames, type ManualPage, loadManualPage, type ManualSection, manualSectionPath} from './manual.ts'
+import {guideNames, loadManualPage, type ManualPage, type ManualSection, manualSectionPath} from './manual.ts'
 
 /**
  * Returns whether a guide or task is meant for one of the actor's roles. If it lists no roles, it is meant for
@@ -14,7 +14,8 @@ export const isHelpForActor = ({grants}: Actor, {roles}: ManualPage | ManualSect
 export const listHelpGuides = (lang: Lang): ManualPage[] =>
   guideNames.flatMap((name) => loadManualPage(`help/${name}`, lang) ?? [])
 
-const listHelpTasks = (lang: Lang) => listHelpGuides(lang).flatMap((guide) => guide.sections.map((task) => ({guide, task})))
+const listHelpTasks = (lang: Lang) =>
+  listHelpGuides(lang).flatMap((guide) => guide.sections.map((task) => ({guide, task})))
 
 /**
  * Returns the number of segments in `pattern` if the pattern matches the path or one of its ancestors, and 0 otherwise.
@@ -38,7 +39,9 @@ export function findHelpTasksForPath(path: string, actor: Actor, lang: Lang) {
   const best = Math.max(1, ...all.map(({closeness}) => closeness))
   const nearest = all.filter(({closeness}) => closeness === best)
   const own = nearest.filter(({guide}) => isHelpForActor(actor, guide))
-  return (own.length > 0 ? own : nearest).sort((a, b) => Number(isHelpForActor(actor, b.task)) - Number(isHelpForActor(actor, a.task)))
+  return (own.length > 0 ? own : nearest).sort(
+    (a, b) => Number(isHelpForActor(actor, b.task)) - Number(isHelpForActor(actor, a.task)),
+  )
 }
 
 const cachedKeys = createObjectCache<ManualSection, {title: string; text: string}>(1)
@@ -68,7 +71,12 @@ export function searchHelpTasks(queryVariants: string[][], actor: Actor, lang: L
       return {guide, task, inTitle, rank: 2 * Number(inTitle) + Number(isHelpForActor(actor, guide))}
     })
     .sort((a, b) => b.rank - a.rank)
-    .map(({guide, task, inTitle}) => ({href: manualSectionPath(guide, task), title: task.title, under: guide.title, inTitle}))
+    .map(({guide, task, inTitle}) => ({
+      href: manualSectionPath(guide, task),
+      title: task.title,
+      under: guide.title,
+      inTitle,
+    }))
 }
 
 /**
@@ -76,4 +84,6 @@ export function searchHelpTasks(queryVariants: string[][], actor: Actor, lang: L
  * query.
  */
 export const searchHelpTaskPaths = (queryVariants: string[][]): string[] =>
-  [...listHelpTasks('th'), ...listHelpTasks('en')].flatMap(({task}) => (containsAllWords(getSearchKeys(task).title, queryVariants) ? task.pages : []))
+  [...listHelpTasks('th'), ...listHelpTasks('en')].flatMap(({task}) =>
+    containsAllWords(getSearchKeys(task).title, queryVariants) ? task.pages : [],
+  )

@@ -3,8 +3,16 @@ import {join} from 'node:path'
 import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type Ctx, type DefinePages, pageHead, parseQueryParams, show, translatorFor, trustedHtml} from '#web'
-import {listHelpGuides, isHelpForActor, findHelpTasksForPath} from './find-tasks.ts'
-import {docsFolder, type ManualPage, manualFiles, loadManualPage, manualFileUrl, type ManualSection, manualSectionPath} from './manual.ts'
+import {findHelpTasksForPath, isHelpForActor, listHelpGuides} from './find-tasks.ts'
+import {
+  docsFolder,
+  loadManualPage,
+  type ManualPage,
+  type ManualSection,
+  manualFiles,
+  manualFileUrl,
+  manualSectionPath,
+} from './manual.ts'
 import {renderManualHtml} from './markdown.ts'
 
 export const helpRoutes: DefinePages = (router, deps) => {

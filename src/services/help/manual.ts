@@ -35,7 +35,14 @@ export type ManualSection = {
 /**
  * A parsed page of the manual. `file` is relative to `docs/`, and `roles` lists the roles that the page is written for.
  */
-export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: ManualSection[]}
+export type ManualPage = {
+  file: string
+  lang: Lang
+  title: string
+  lead: string
+  roles: string[]
+  sections: ManualSection[]
+}
 
 /**
  * The folders of the English pages; the few Thai pages are directly under `th/`. A page's URL does not include its

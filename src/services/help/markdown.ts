@@ -20,7 +20,8 @@ function adaptInline(page: ManualPage, tokens: Token[]): void {
   for (const token of tokens) {
     if (token.type === 'image') {
       token.attrSet('src', resolveManualLink(page, String(token.attrGet('src'))) ?? '')
-      for (const [name, value] of Object.entries({...helpImageSize, loading: 'lazy'})) token.attrSet(name, String(value))
+      for (const [name, value] of Object.entries({...helpImageSize, loading: 'lazy'}))
+        token.attrSet(name, String(value))
     }
     if (token.type === 'link_open') {
       const path = resolveManualLink(page, String(token.attrGet('href')))

@@ -10,7 +10,7 @@ import {
   translator,
 } from '#core'
 import type {Lang} from '#thai'
-import {selectReadableIds} from './reach.store.ts'
+import {selectReadableIds} from './readable-records.store.ts'
 import {describeValue, findTrailFieldLabel, listReferencedIds, type RecordNames} from './text.ts'
 import {findReadableEventSubjects} from './trail-list.store.ts'
 
@@ -43,7 +43,11 @@ export function listVisibleChanges(
  * Returns an event's reason only if the reader may see all of the event's changed fields, because the reason may
  * mention any of them.
  */
-export function getVisibleReason({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
+export function getVisibleReason(
+  {event, payload}: EventWithPayload,
+  kind: RecordKind,
+  ability: Ability,
+): string | null {
   const may = kind.fields?.(ability, event) ?? (() => true)
   const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
   if (kind.reasonField) fields.push(kind.reasonField)
@@ -68,7 +72,10 @@ export async function loadReferencedNames(
 ): Promise<RecordNames> {
   const bySubject = new Map<string, Set<string>>()
   for (const payload of payloads)
-    for (const [subject, id] of [...listReferencedIds(payload?.before ?? {}), ...listReferencedIds(payload?.after ?? {})])
+    for (const [subject, id] of [
+      ...listReferencedIds(payload?.before ?? {}),
+      ...listReferencedIds(payload?.after ?? {}),
+    ])
       bySubject.set(subject, (bySubject.get(subject) ?? new Set()).add(id))
   const names = new Map<string, string>()
   const lookups = [...bySubject].flatMap(([subject, ids]) => {
@@ -80,7 +87,8 @@ export async function loadReferencedNames(
   for (const {subject} of lookups) {
     const ids = seen.filter((each) => each.subject === subject).map(({subjectId}) => subjectId)
     if (ids.length === 0) continue
-    for (const [id, name] of await loadRecordNames(db, kinds.get(subject), ids, lang)) names.set(`${subject} ${id}`, name)
+    for (const [id, name] of await loadRecordNames(db, kinds.get(subject), ids, lang))
+      names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
 }

@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import {type Ability, canSome, type Deps, inBatches, type Reader, recordKinds} from '#core'
 import type {Lang} from '#thai'
-import {selectReadableIds} from './reach.store.ts'
+import {selectReadableIds} from './readable-records.store.ts'
 
 declare module '#core' {
   interface RecordKind {

@@ -11,7 +11,9 @@ export const filesEncryptedAfterEvent = sql<SqlBool>`exists (select 1 from event
 
 /** An SQL column that is 1 for events about a file that was encrypted later. */
 export const encryptedFileColumn =
-  sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEvent} then 1 else 0 end`.as('isSealed')
+  sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEvent} then 1 else 0 end`.as(
+    'isSealed',
+  )
 
 function dropNames(payload: Payload | null): void {
   for (const fields of [payload?.before, payload?.after]) {

@@ -44,7 +44,10 @@ export function parseTrailFilter(query: Record<string, unknown>): {
 }
 
 /** Converts the filter to query parameters, omitting empty values and the names in `without`. */
-export const trailFilterParameters = (filter: TrailFilter, ...without: TrailFilterName[]): [TrailFilterName, string][] =>
+export const trailFilterParameters = (
+  filter: TrailFilter,
+  ...without: TrailFilterName[]
+): [TrailFilterName, string][] =>
   names.flatMap((name): [TrailFilterName, string][] => {
     const value = filter[name]
     return value === null || without.includes(name) ? [] : [[name, value]]

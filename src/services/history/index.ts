@@ -8,13 +8,13 @@ declare module '#core' {
 }
 
 export {describeChangedFields} from './changes.ts'
-export {type DisclosedRow, loadDisclosedNames, findReadableRecordIds, applyDisclosureRules} from './disclosure.store.ts'
+export {applyDisclosureRules, type DisclosedRow, findReadableRecordIds, loadDisclosedNames} from './disclosure.store.ts'
 export {filesEncryptedAfterEvent} from './file-names.store.ts'
-export {toEventFilter, parseBeforeCursor} from './filter.ts'
-export {loadReadableRecordSets, selectReadableIds} from './reach.store.ts'
-export {describeValue, describeEventType, findTrailFieldLabel, type RecordNames, subjectOfField} from './text.ts'
-export {type RecordTimeline, historyModel, loadTimeline, loadRemovedRecordTimeline} from './timeline.ts'
-export {listReadableEvents, findReadableEventSubjects} from './trail-list.store.ts'
+export {parseBeforeCursor, toEventFilter} from './filter.ts'
+export {loadReadableRecordSets, selectReadableIds} from './readable-records.store.ts'
+export {describeEventType, describeValue, findTrailFieldLabel, type RecordNames, subjectOfField} from './text.ts'
+export {historyModel, loadRemovedRecordTimeline, loadTimeline, type RecordTimeline} from './timeline.ts'
+export {findReadableEventSubjects, listReadableEvents} from './trail-list.store.ts'
 
 export const history: Module = {
   name: 'trail',

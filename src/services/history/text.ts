@@ -29,7 +29,9 @@ export function listFilterableEventTypes(kinds: Iterable<Pick<RecordKind, 'perso
   const personal = new Set(all.map((kind) => kind.personal))
   const types = [...translatedKeys().types]
   const described = types.filter((type) => type.split('.').length === 3 && !personal.has(type.split('.')[1]))
-  const untranslated = all.flatMap(({event}) => (event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : []))
+  const untranslated = all.flatMap(({event}) =>
+    event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : [],
+  )
   return [...described, ...untranslated.flatMap((event) => genericVerbs.map((verb) => `${event}.${verb}`))]
 }
 
@@ -70,7 +72,12 @@ type KindMessages = Pick<RecordKind, 'messages'>
  * Returns a field's label for the trail. Tries the trail label specific to the subject, then the label on the record's
  * pages, then the shared trail label.
  */
-export function findTrailFieldLabel(subject: string, field: string, t: Translate, kind: KindMessages = {}): string | null {
+export function findTrailFieldLabel(
+  subject: string,
+  field: string,
+  t: Translate,
+  kind: KindMessages = {},
+): string | null {
   const stem = stripSealedSuffix(field)
   if (translatedKeys().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
   if (hasOwnLabel(kind, 'field', stem)) return t(`${kind.messages}.field.${stem}`)

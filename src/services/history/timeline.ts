@@ -1,9 +1,9 @@
 // The history of one record for its own page.
 import {
   type Ability,
-  formatTrailActor,
   type Caller,
   type Deps,
+  formatTrailActor,
   type RecordKind,
   recordKinds,
   type Translate,
@@ -12,9 +12,9 @@ import {
 import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
-import {type AuditFieldChange, listVisibleChanges, loadReferencedNames, getVisibleReason} from './changes.ts'
+import {type AuditFieldChange, getVisibleReason, listVisibleChanges, loadReferencedNames} from './changes.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
-import {selectReadableIds} from './reach.store.ts'
+import {selectReadableIds} from './readable-records.store.ts'
 import {describeEventType} from './text.ts'
 import {createRecordEventsQuery, maxRecordEvents} from './trail-list.store.ts'
 
@@ -36,7 +36,8 @@ const defaultEventLimit = maxRecordEvents - 1
 const cachedEvents = createObjectCache<Ability, ReturnType<typeof createRecordEventsQuery> | null>(200)
 
 /** Returns the display tone of an event: `info` for viewing or copying a record, and `neutral` for changes. */
-export const getEventTone = (type: string) => (/\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral')
+export const getEventTone = (type: string) =>
+  /\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral'
 
 /**
  * Loads a record's newest `limit` events for the `timeline` partial, translated and restricted to what the reader may
@@ -102,7 +103,11 @@ async function formatTimelineEvents(
     who: formatTrailActor(each.event.actor, each.event.accountId, t),
     actingFor: each.event.actingFor,
     at: each.payload?.storyAt ?? each.event.at,
-    note: summariseChanges(listVisibleChanges(each, kind, ability, lang, names), getVisibleReason(each, kind, ability), t),
+    note: summariseChanges(
+      listVisibleChanges(each, kind, ability, lang, names),
+      getVisibleReason(each, kind, ability),
+      t,
+    ),
     tone: getEventTone(each.event.type),
   }))
 }

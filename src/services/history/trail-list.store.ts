@@ -5,15 +5,15 @@ import {
   cachedQuery,
   type Database,
   type EventTable,
-  subqueryHasId,
   type Payload,
   type Reader,
   type RecordKind,
+  subqueryHasId,
   visible,
 } from '#core'
 import {once, readJson} from '#lib'
 import {encryptedFileColumn, parseEventPayload} from './file-names.store.ts'
-import {type ReadableRecordSet, selectReadableIds} from './reach.store.ts'
+import {type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
 import {accessEventTypes} from './text.ts'
 
 /** The event types for viewing or copying a record, as an SQL list. */
@@ -174,7 +174,8 @@ function scanEventsBackwards(
   limit: number,
 ): Promise<EventTable[]> {
   const cases = many.map(
-    ({subject, readable}) => sql`when event.subject = ${subject} then ${subqueryHasId(readable, sql.ref('event.subjectId'))}`,
+    ({subject, readable}) =>
+      sql`when event.subject = ${subject} then ${subqueryHasId(readable, sql.ref('event.subjectId'))}`,
   )
   const seen: Expression<SqlBool> = sql<SqlBool>`(case ${sql.join(cases, sql` `)} else 0 end) = 1`
   return query.where(seen).selectAll().orderBy('event.id', 'desc').limit(sql.lit(limit)).execute()

@@ -1,9 +1,9 @@
-import {formatTrailActor, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
+import {type EventTable, formatTrailActor, type Payload, type RecordKind, type Translate, translator} from '#core'
 import {createObjectCache, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
-import {type ListFilterField, fact, filtersForm, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, fact, filtersForm, type ListFilterField, pageHead, withQuery} from '#web'
 import type {AuditFieldChange} from './changes.ts'
-import {type TrailFilterName, trailFilterParameters, type TrailFilter, trailPath} from './filter.ts'
+import {type TrailFilter, type TrailFilterName, trailFilterParameters, trailPath} from './filter.ts'
 import {describeEventType, listFilterableEventTypes, type RecordNames} from './text.ts'
 import {getEventTone} from './timeline.ts'
 

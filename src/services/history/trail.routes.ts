@@ -2,17 +2,17 @@ import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKin
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show, wantsJson} from '#web'
-import {listVisibleChanges, loadReferencedNames, getVisibleReason, loadRecordNames} from './changes.ts'
+import {getVisibleReason, listVisibleChanges, loadRecordNames, loadReferencedNames} from './changes.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
-import {toEventFilter, parseBeforeCursor, parseTrailFilter, type TrailFilter} from './filter.ts'
-import {type ReadableRecordSet, loadReadableRecordSets, selectReadableIds} from './reach.store.ts'
+import {parseBeforeCursor, parseTrailFilter, type TrailFilter, toEventFilter} from './filter.ts'
+import {loadReadableRecordSets, type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
 import type {RecordNames} from './text.ts'
 import {eventPage, trailFilters, trailPage} from './trail.page.ts'
 import {
   findPageAmongNewest,
   findReadableEvent,
-  listReadableEvents,
   findReadableEventSubjects,
+  listReadableEvents,
   readDemoEventTimes,
   subjectOfEvent,
 } from './trail-list.store.ts'

@@ -1,7 +1,7 @@
 // The template workbook that an upload form offers for download, with the headings and an optional example row.
 import {langs, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type Column, periodSheetName, type ImportTarget} from '#lib/tables'
+import {type Column, type ImportTarget, periodSheetName} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
 
 /**

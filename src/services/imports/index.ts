@@ -1,23 +1,23 @@
 // Imports uploaded tables, asks the user about unrecognised columns and values, and saves the answers.
 import type {Module} from '#core'
 import {tableAnswers} from './answer/answer.ts'
-import {uploadedTables} from './sent/sent.ts'
+import {uploadedTables} from './upload/upload.ts'
 
-export {loadSavedImportAnswers, hashQuestionKey, type ImportScope, saveImportAnswers} from './answer/answer.ts'
-export {matchAnswersToQuestions, type QuestionView, buildQuestionViews} from './question-views.ts'
+export {hashQuestionKey, type ImportScope, loadSavedImportAnswers, saveImportAnswers} from './answer/answer.ts'
+export {buildQuestionViews, matchAnswersToQuestions, type QuestionView} from './question-views.ts'
 export {buildRejectedRowsWorkbook} from './refused-workbook.ts'
 export {
-  deleteUploadedFile,
-  receiveTable,
   assertTableHasRows,
   calculateUploadExpiry,
-  saveImportReading,
+  deleteUploadedFile,
   loadUploadedFile,
   parseTableFile,
-} from './sent/sent.actions.ts'
-export type {ImportHandler, UploadReference} from './sent/sent.intake.ts'
-export {buildImportPanel, tableUploadField} from './sent/sent.page.ts'
-export {type ImportParameters, findUploadedTable} from './sent/sent.ts'
+  receiveTable,
+  saveImportReading,
+} from './upload/upload.actions.ts'
+export type {ImportHandler, UploadReference} from './upload/upload.intake.ts'
+export {buildImportPanel, tableUploadField} from './upload/upload.page.ts'
+export {findUploadedTable, type ImportParameters} from './upload/upload.ts'
 export {type ColumnProblem, collectColumnProblems, formatColumnProblem, parsePreviewVersion} from './whole-table.ts'
 
 declare module '#core' {
@@ -34,7 +34,7 @@ export const imports: Module = {
     async read() {
       const [{importAnswerRoutes}, {tableUploadRoutes}] = await Promise.all([
         import('./answer/answer.routes.ts'),
-        import('./sent/sent.routes.ts'),
+        import('./upload/upload.routes.ts'),
       ])
       return (router, deps) => {
         importAnswerRoutes(router, deps)
@@ -46,6 +46,6 @@ export const imports: Module = {
 }
 
 export {listExportedHeadings, sendExampleWorkbook} from './example-workbook.ts'
-export {importPreviewOptions, buildImportFormOptions} from './receiving.ts'
-export {countRowNotes, differingFields, noteExistingRow, addRowNote} from './row-notes.ts'
+export {addRowNote, countRowNotes, differingFields, noteExistingRow} from './row-notes.ts'
+export {buildImportFormOptions, importPreviewOptions} from './upload-form.ts'
 export {type RowCheckResult, readAllRowsOrReject} from './whole-table.ts'

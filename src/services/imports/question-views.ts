@@ -1,6 +1,13 @@
 // Import questions and answers in the format used by the command line and API clients.
 import type {Translate} from '#core'
-import {type ImportAnswers, findAnswerChoice, tableMessage, openQuestions, type ImportQuestion, type TableReadReport} from '#lib/tables'
+import {
+  findAnswerChoice,
+  type ImportAnswers,
+  type ImportQuestion,
+  openQuestions,
+  type TableReadReport,
+  tableMessage,
+} from '#lib/tables'
 
 /**
  * An open import question. `choices` lists the accepted answers, and `rows` is the number of rows that depend on the
@@ -30,7 +37,10 @@ export const buildQuestionViews = (reading: TableReadReport, t: Translate): Ques
  * Returns the questions that the supplied answers resolve. Adds a remark to the parse result for each answer that
  * matches no question.
  */
-export const matchAnswersToQuestions = (answers: ImportAnswers, {questions, remarks}: TableReadReport): ImportQuestion[] =>
+export const matchAnswersToQuestions = (
+  answers: ImportAnswers,
+  {questions, remarks}: TableReadReport,
+): ImportQuestion[] =>
   Object.entries(answers).flatMap(([id, answer]) => {
     const question = questions.find((each) => each.id === id && findAnswerChoice(each.choices, answer))
     if (!question) remarks.push({problem: tableMessage('remark.notAsked', {id})})

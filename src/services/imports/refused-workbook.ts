@@ -3,7 +3,7 @@
 
 import {langs, type Translate, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type CellProblem, type PlainTable, formatRowPositions} from '#lib/tables'
+import {type CellProblem, formatRowPositions, type PlainTable} from '#lib/tables'
 import type {Lang} from '#thai'
 
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
@@ -21,7 +21,11 @@ type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): Writ
  * Builds an `.xlsx` file of the rejected rows. Every cell is text, so that formulas and scripts never run. The original
  * headings are kept so that the corrected file can be uploaded again; the error columns are then ignored.
  */
-export function buildRejectedRowsWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
+export function buildRejectedRowsWorkbook(
+  table: PlainTable,
+  refused: readonly RefusedRow[],
+  lang: Lang,
+): Promise<Uint8Array> {
   const t = translator(lang)
   const columns = buildOutputColumns(table, refused, t)
   return writeWorkbook({

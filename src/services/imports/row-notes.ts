@@ -1,6 +1,14 @@
 // Notes for users and API clients about rows and columns that an import skipped or flagged.
 import type {Translate} from '#core'
-import {type Column, type NoteKind, noteKinds, type TableReadReport, type RowNote, formatRowPositions, truncateAndMaskIds} from '#lib/tables'
+import {
+  type Column,
+  formatRowPositions,
+  type NoteKind,
+  noteKinds,
+  type RowNote,
+  type TableReadReport,
+  truncateAndMaskIds,
+} from '#lib/tables'
 import {sameText} from '#thai'
 
 const maxListed = 200
@@ -21,7 +29,12 @@ export const differingFields = (row: object, stored: object): string[] =>
   )
 
 /** Notes that a row was skipped because its record already exists, naming any columns that differ. */
-export function noteExistingRow(reading: TableReadReport, row: RowNote, columns: readonly Column[], differing: string[]): void {
+export function noteExistingRow(
+  reading: TableReadReport,
+  row: RowNote,
+  columns: readonly Column[],
+  differing: string[],
+): void {
   const names = columns.flatMap(({field, heading}) => (differing.includes(field) ? heading : [])).join(', ')
   if (names) addRowNote(reading, 'differs', {...row, message: {key: 'table.notes.differsIn', values: {names}}})
   else addRowNote(reading, 'known', row)

@@ -1,9 +1,9 @@
 // All-or-nothing imports, in which one invalid cell rejects the whole table.
 import {type Translate, translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
-import {type Column, cleanCell, type NoteKind, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
+import {type Column, cleanCell, formatRowPositions, type NoteKind, type ParsedTable, type TableRow} from '#lib/tables'
 import {field, parseFields, type RequestState} from '#web'
-import {noteExistingRow, addRowNote} from './row-notes.ts'
+import {addRowNote, noteExistingRow} from './row-notes.ts'
 
 /**
  * The outcome of checking one imported row; see `noteKinds`. In an import without a preview, `unmatched` and `skipped`
@@ -95,4 +95,5 @@ export const formatColumnProblem = ({column, message, hint}: ColumnProblem, t: T
 const previewVersionFields = {version: field.integer(0, 1_000_000, {optional: true})}
 
 /** Reads the version of the preview that the user confirmed. API clients may omit the version. */
-export const parsePreviewVersion = (body: RequestState['body']): number | null => parseFields(previewVersionFields, body).version
+export const parsePreviewVersion = (body: RequestState['body']): number | null =>
+  parseFields(previewVersionFields, body).version

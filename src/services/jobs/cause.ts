@@ -25,11 +25,17 @@ const causeByErrorCode: Record<string, string> = {
 
 export function describeErrorCause(error: unknown): Message {
   const {name = 'Error', code = name, syscall, path} = (error ?? {}) as Partial<NodeJS.ErrnoException>
-  return {key: `job.cause.${causeByErrorCode[code] ?? 'other'}`, values: {what: syscall && path ? `${code} ${path}` : code}}
+  return {
+    key: `job.cause.${causeByErrorCode[code] ?? 'other'}`,
+    values: {what: syscall && path ? `${code} ${path}` : code},
+  }
 }
 
 /** Why the last attempt at a job failed; null if it did not. */
-export function formatJobFailure({error, accountId}: Pick<JobTable, 'error' | 'accountId'>, t: Translate): string | null {
+export function formatJobFailure(
+  {error, accountId}: Pick<JobTable, 'error' | 'accountId'>,
+  t: Translate,
+): string | null {
   if (error === null) return null
   const {key, values, cause} = readJson<JobError>(error)
   if (cause) return t(cause.key, cause.values)

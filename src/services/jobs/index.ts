@@ -14,11 +14,11 @@ export {describeErrorCause, formatJobFailure} from './cause.ts'
 export {jobRow} from './job.page.ts'
 export {scheduleJob} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
-export {jobCounts, countProblemJobs, findLastJobAttempt, unfinishedJobs} from './job-list.store.ts'
+export {countProblemJobs, findLastJobAttempt, jobCounts, unfinishedJobs} from './job-list.store.ts'
 export {isJobActive, type JobProgress, jobProgress} from './job-progress.ts'
 export {type LegalHoldTable, listActiveLegalHolds, skipUnderLegalHold} from './legal-hold.store.ts'
 export {rebuildDerivedKeys} from './renew-keys.ts'
-export {scheduleNightlyJobsNow, runJobs, startJobs} from './start-jobs.ts'
+export {runJobs, scheduleNightlyJobsNow, startJobs} from './start-jobs.ts'
 
 const retentionDays = 90
 

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {type Message, readJson} from '#lib'
-import {getLocalJobProgress} from './hold.ts'
+import {getLocalJobProgress} from './heartbeat.ts'
 import type {JobState} from './job.ts'
 import {findJobStatus} from './job-list.store.ts'
 

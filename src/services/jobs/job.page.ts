@@ -3,16 +3,23 @@ import {hasClockLeapt, type Message, readJson} from '#lib'
 import {formatInstant, type Lang} from '#thai'
 import {fact} from '#web'
 import {formatJobFailure, type JobError} from './cause.ts'
-import {getLocalJobProgress} from './hold.ts'
+import {getLocalJobProgress} from './heartbeat.ts'
 import type {JobResult, JobState} from './job.ts'
 import type {JobTable} from './tables.ts'
 
-type JobSummary = Pick<JobTable, 'id' | 'kind' | 'state' | 'accountId' | 'progress' | 'createdAt' | 'runAt' | 'finishedAt'>
+type JobSummary = Pick<
+  JobTable,
+  'id' | 'kind' | 'state' | 'accountId' | 'progress' | 'createdAt' | 'runAt' | 'finishedAt'
+>
 type JobDetails = JobSummary & Pick<JobTable, 'attempts' | 'result' | 'error' | 'said'>
 
 const tones = {waiting: 'neutral', running: 'info', done: 'good', failed: 'attention'} as const
 
-const buildStatusBadge = (state: JobState, t: Translate) => ({word: state, label: t(`job.state.${state}`), tone: tones[state]})
+const buildStatusBadge = (state: JobState, t: Translate) => ({
+  word: state,
+  label: t(`job.state.${state}`),
+  tone: tones[state],
+})
 
 const read = <T>(json: string | null): T | null => (json === null ? null : readJson<T>(json))
 
@@ -55,7 +62,12 @@ export function jobPage(job: JobDetails, {mine, oversees}: {mine: boolean; overs
     ],
     ...row,
     underWay: under,
-    progress: {id: 'progress', label: row.state.label, percent: row.percent, note: mine ? formatProgressNote(job, t) : null},
+    progress: {
+      id: 'progress',
+      label: row.state.label,
+      percent: row.percent,
+      note: mine ? formatProgressNote(job, t) : null,
+    },
     facts: [
       instantFact('askedAt', job.createdAt),
       ...(row.runsAt ? [instantFact('runsAt', row.runsAt)] : []),

@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {idPattern, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pageHead, buildPager, type Routes, show, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
 import {findVisibleJob, listOwnJobs} from './job-list.store.ts'
 

@@ -43,4 +43,6 @@ export const listActiveLegalHolds = (db: Reader, kind: string): Promise<LegalHol
 export const skipUnderLegalHold =
   (job: JobRunner): JobRunner =>
   async (deps, run) =>
-    (await listActiveLegalHolds(deps.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(deps, run)
+    (await listActiveLegalHolds(deps.db, 'working-copy')).some(({scope}) => scope === 'kind')
+      ? {held: true}
+      : job(deps, run)

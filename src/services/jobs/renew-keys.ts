@@ -1,5 +1,15 @@
 // Recalculates stored search and sort keys after a release has changed how they are generated.
-import {anyTable, changeMany, type Deps, hasChangedFields, lockRow, type RowOf, type TableName, type Tx, transact} from '#core'
+import {
+  anyTable,
+  changeMany,
+  type Deps,
+  hasChangedFields,
+  lockRow,
+  type RowOf,
+  type TableName,
+  type Tx,
+  transact,
+} from '#core'
 import type {JobRun} from './job.ts'
 
 const batchSize = 500

@@ -1,11 +1,11 @@
 // Claims one job, runs it and records its success, failure or retry.
-import {type Caller, type Deps, listEnabledModules, systemActor, retryOnLockConflict} from '#core'
-import {addMs, trustedInstantAfterLeap, hasClockLeapt, type Message, Refusal, readJson} from '#lib'
+import {type Caller, type Deps, listEnabledModules, retryOnLockConflict, systemActor} from '#core'
+import {addMs, hasClockLeapt, type Message, Refusal, readJson, trustedInstantAfterLeap} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {describeErrorCause, type JobError} from './cause.ts'
-import {startJobHeartbeat} from './hold.ts'
-import {failJob, finishJob, type JobLease, requeueJob, type ClaimedJob, claimNextJob} from './job.store.ts'
-import {type JobResult, type JobRunner, maxJobAttempts, nightlyJobKinds, jobRetryDelayMs} from './job.ts'
+import {startJobHeartbeat} from './heartbeat.ts'
+import {type ClaimedJob, claimNextJob, failJob, finishJob, type JobLease, requeueJob} from './job.store.ts'
+import {type JobResult, type JobRunner, jobRetryDelayMs, maxJobAttempts, nightlyJobKinds} from './job.ts'
 
 export type JobRunners = Map<string, JobRunner>
 
@@ -17,7 +17,11 @@ export const collectJobRunners = (deps: Pick<Deps, 'modules'>): JobRunners =>
 export type JobWorker = {holder: string; leaseMs: number; closing: AbortSignal}
 
 /** Takes one due job and runs it. Returns its id and kind, or null when none is due. */
-export async function runNextJob(deps: Deps, runners: JobRunners, worker: JobWorker): Promise<{id: string; kind: string} | null> {
+export async function runNextJob(
+  deps: Deps,
+  runners: JobRunners,
+  worker: JobWorker,
+): Promise<{id: string; kind: string} | null> {
   if (hasClockLeapt()) return null
   const now = deps.clock.now()
   const until = addMs(now, worker.leaseMs)

@@ -1,9 +1,9 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
 import {type Deps, isMissingTableError, isRestoring} from '#core'
 import {addMs, hasClockLeapt, newId} from '#lib'
-import {scheduleJob, reclaimFutureJobs} from './job.store.ts'
+import {reclaimFutureJobs, scheduleJob} from './job.store.ts'
 import {nextNightlyRunTime, nightlyJobKinds} from './job.ts'
-import {type JobRunners, runNextJob, collectJobRunners, type JobWorker} from './run-job.ts'
+import {collectJobRunners, type JobRunners, type JobWorker, runNextJob} from './run-job.ts'
 
 const leaseMs = 60_000
 const closingMs = 10_000
@@ -62,7 +62,8 @@ async function loop(deps: Deps, worker: JobWorker, wait: (times?: number) => Pro
 async function scheduleNightlyJobs(deps: Deps, runners: JobRunners): Promise<void> {
   await reclaimFutureJobs(deps.db)
   const runAt = nextNightlyRunTime(deps.clock.now())
-  for (const kind of nightlyJobKinds) if (runners.has(kind)) await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
+  for (const kind of nightlyJobKinds)
+    if (runners.has(kind)) await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }
 
 /**

@@ -1,6 +1,6 @@
 // Selects, sorts and counts the rows of a list in memory. The rows are already limited to what the reader may see.
 import {type Arrangement, columnsInUse} from './arrangement.ts'
-import {listGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortValues} from './list-column.ts'
+import {hiddenValue, isKnownGroupKey, type ListColumn, listGroupKey, sortValues} from './list-column.ts'
 
 /** What a list declares so that it can be sorted and counted. */
 export type ListSource<Row> = {

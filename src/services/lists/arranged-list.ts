@@ -1,5 +1,5 @@
 // Adds sorting and counting to the page of a list.
-import {type Ctx, buildPager, parseQueryParams, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, parseQueryParams, translatorFor, withQuery} from '#web'
 import {type ListSource, readArrangedRows} from './arrange-rows.ts'
 import {arrangementChips, arrangementModel, countsModel} from './arrangement.page.ts'
 import {type Arrangement, arrangementParameters, isArrangementParameter, readArrangement} from './arrangement.ts'

@@ -3,7 +3,7 @@ import {type Translate, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import {type CountedGroup, countRows, type ListSource, readArrangedRows, summedColumns} from './arrange-rows.ts'
 import {readArrangement} from './arrangement.ts'
-import {listGroupLabel, type ListColumn} from './list-column.ts'
+import {type ListColumn, listGroupLabel} from './list-column.ts'
 import type {Sheet, SheetQuery} from './sheet.ts'
 
 /**

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
 import {type CountedGroup, countRows, type ListSource, summedColumns} from './arrange-rows.ts'
 import {type Arrangement, maxCountedColumns} from './arrangement.ts'
-import {formatSum, listGroupLabel, type ListColumn} from './list-column.ts'
+import {formatSum, type ListColumn, listGroupLabel} from './list-column.ts'
 
 /**
  * The context for rendering a sorted or counted list. `linkTo` returns the URL of the list's first page with part of

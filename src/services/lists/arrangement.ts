@@ -20,7 +20,10 @@ export const isArrangementParameter = (name: string): boolean =>
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
  */
-export function readArrangement<Row>(query: ListQueryParameters, columns: readonly ListColumn<Row>[]): Arrangement<Row> {
+export function readArrangement<Row>(
+  query: ListQueryParameters,
+  columns: readonly ListColumn<Row>[],
+): Arrangement<Row> {
   const {sort = '', countBy = ''} = query
   const isDescending = sort.startsWith('-')
   const sorted = columns.find(({name}) => name === (isDescending ? sort.slice(1) : sort))

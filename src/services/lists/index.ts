@@ -2,7 +2,15 @@
 export type {ListSource} from './arrange-rows.ts'
 export {arrangeList} from './arranged-list.ts'
 export {arrangeSheet, splitRowsIntoBatches} from './arranged-sheet.ts'
-export {listRoutes, sendSheet, exportSheetFile} from './list.routes.ts'
+export {exportSheetFile, listRoutes, sendSheet} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
 export {plainList} from './plain-list.ts'
-export {mediaTypes, maxDirectExportRows, streamSheetChunks, type Sheet, type ExportFileFormat, type SheetLoader, type SheetQuery} from './sheet.ts'
+export {
+  type ExportFileFormat,
+  maxDirectExportRows,
+  mediaTypes,
+  type Sheet,
+  type SheetLoader,
+  type SheetQuery,
+  streamSheetChunks,
+} from './sheet.ts'

@@ -1,10 +1,10 @@
 import {type Caller, type Deps, transact} from '#core'
 import {
   type Ctx,
-  type ListFilterField,
   type FiltersPageOptions,
   filtersPage,
   isHtmxRequest,
+  type ListFilterField,
   type Page,
   parseQueryParams,
   type Routes,
@@ -13,7 +13,7 @@ import {
   translatorFor,
 } from '#web'
 import {isArrangementParameter} from './arrangement.ts'
-import {streamSheetChunks, type Sheet, type ExportFileFormat} from './sheet.ts'
+import {type ExportFileFormat, type Sheet, streamSheetChunks} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
@@ -42,7 +42,11 @@ export type ListDefinition = {
  * Registers a list's page, filter and export routes. Call this before registering `<path>/:id`, which would also match
  * those paths.
  */
-export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', page, filters, sheet}: ListDefinition): void {
+export function listRoutes(
+  router: Routes,
+  deps: Deps,
+  {path, view = 'list', page, filters, sheet}: ListDefinition,
+): void {
   router.get(path, async (ctx) => {
     const shown = await page(ctx)
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown

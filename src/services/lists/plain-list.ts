@@ -4,17 +4,17 @@ import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {formatDay} from '#thai'
 import {
+  buildPager,
   type Column,
   type Crumb,
   type Ctx,
+  getPageReader,
   type ListPageOptions,
   listPage,
   type NamedListItem,
   type PageReader,
   pageHead,
-  buildPager,
   parseQueryParams,
-  getPageReader,
   readPageOffset,
   withQuery,
 } from '#web'
@@ -114,7 +114,8 @@ export function plainList<Item extends NamedListItem>(deps: Deps, list: PlainLis
     const {ability, t} = reader
     const offset = readPageOffset(ctx)
     const arranged = await arrangeList(ctx, sourceFor(reader, ctx), {pageSize: perPage, pagingParameters: ['from']})
-    const found = arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : unlimitedRange, ctx))
+    const found =
+      arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : unlimitedRange, ctx))
     const items = found.slice(0, perPage)
     const at = (end: string, from: number | null) => withQuery(path + end, {...parseQueryParams(ctx), from})
     const next = found.length > items.length ? at('', offset + items.length) : null

@@ -1,7 +1,7 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
 import type {Caller, Deps, Tx} from '#core'
-import {streamCsv, type WrittenCell, streamWorkbook} from '#lib/sheets'
+import {streamCsv, streamWorkbook, type WrittenCell} from '#lib/sheets'
 import type {Lang} from '#thai'
 
 /** The maximum number of rows exported within a request. Longer lists are exported by a background job. */

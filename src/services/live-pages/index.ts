@@ -1,7 +1,7 @@
 // Live pages: a module's report on a year, built on each request, to serve as evidence or to be published.
 
 import type {Deps, Reader, Translate} from '#core'
-import {type RecordSource, findUnrecordedPeriod} from '#services/settings'
+import {findUnrecordedPeriod, type RecordSource} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
 /**

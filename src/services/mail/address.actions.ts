@@ -2,18 +2,30 @@
 // signed in.
 
 import {type Deps, type Translate, type Tx, translator} from '#core'
-import {addMs, conflict, dayMs, hashToken, maskMailAddress, invalidField, newToken, orNotFound, Refusal} from '#lib'
-import {loadMailAddresses, insertAddressRequest, invalidateAddressRequests, lockAccount, findMailAccount, saveMailAddress, listAddressRequestsSince} from './address.store.ts'
+import {addMs, conflict, dayMs, hashToken, invalidField, maskMailAddress, newToken, orNotFound, Refusal} from '#lib'
+import {
+  findMailAccount,
+  insertAddressRequest,
+  invalidateAddressRequests,
+  listAddressRequestsSince,
+  loadMailAddresses,
+  lockAccount,
+  saveMailAddress,
+} from './address.store.ts'
 import {deleteMailForRecords, queueMail} from './mail.store.ts'
 import {mailLink} from './mail.ts'
-import {retryUnsentMail} from './trouble.store.ts'
+import {retryUnsentMail} from './undelivered.store.ts'
 
 const linksPerDay = 5
 export const mailConfirmationPath = '/account/mail/confirmation'
 export const confirmationMailTopic = (accountId: string) => ({subject: 'MailConfirmation', id: accountId})
 
 /** The pending address change whose confirmation link can still be used. */
-export const findPendingAddressChange = async (db: Parameters<typeof listAddressRequestsSince>[0], accountId: string, now: string) =>
+export const findPendingAddressChange = async (
+  db: Parameters<typeof listAddressRequestsSince>[0],
+  accountId: string,
+  now: string,
+) =>
   (await listAddressRequestsSince(db, accountId, addMs(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
 
 /**
@@ -85,9 +97,15 @@ export async function confirmMailAddress(tx: Tx, deps: Deps, token: string): Pro
 }
 
 /** Removes the account's email address and cancels any unused confirmation link. */
-export const removeMailAddress = async (tx: Tx, deps: Deps) => applyAddressChange(tx, deps, await lockOwnAccount(tx), null)
+export const removeMailAddress = async (tx: Tx, deps: Deps) =>
+  applyAddressChange(tx, deps, await lockOwnAccount(tx), null)
 
-async function applyAddressChange(tx: Tx, deps: Deps, {id, address: old, t}: OwnAccount, address: string | null): Promise<void> {
+async function applyAddressChange(
+  tx: Tx,
+  deps: Deps,
+  {id, address: old, t}: OwnAccount,
+  address: string | null,
+): Promise<void> {
   await cancelAddressChange(tx, id)
   await saveMailAddress(tx.db, id, address, tx.now)
   const type = `identity.account.mail-${address ? 'confirmed' : 'removed'}`

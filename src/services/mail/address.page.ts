@@ -5,9 +5,9 @@ import {isMailAddress} from '#lib'
 import type {Lang} from '#thai'
 import {callout} from '#web'
 import {confirmationMailTopic, findPendingAddressChange} from './address.actions.ts'
-import {loadMailAddresses, findPersonnelFileEmail} from './address.store.ts'
+import {findPersonnelFileEmail, loadMailAddresses} from './address.store.ts'
 import {listMailForRecord} from './mail.store.ts'
-import {findAccountMailFailure} from './trouble.store.ts'
+import {findAccountMailFailure} from './undelivered.store.ts'
 
 export async function mailAddressCard({db, keys, clock, config}: Deps, accountId: string, lang: Lang) {
   const t = translator(lang)
@@ -19,8 +19,11 @@ export async function mailAddressCard({db, keys, clock, config}: Deps, accountId
   const notice = (tone: string, title: string, text: string) => callout(tone, title, text)
   const notices = why ? [notice('attention', t('mail.own.unreached'), t(`mail.why.${why}`))] : []
   if (pendingChange && link?.why)
-    notices.push(notice('attention', t('mail.own.linkUnsent', {address: pendingChange.address}), t(`mail.why.${link.why}`)))
-  else if (pendingChange) notices.push(notice('info', t('mail.own.waits', {address: pendingChange.address}), t('mail.own.waitsHelp')))
+    notices.push(
+      notice('attention', t('mail.own.linkUnsent', {address: pendingChange.address}), t(`mail.why.${link.why}`)),
+    )
+  else if (pendingChange)
+    notices.push(notice('info', t('mail.own.waits', {address: pendingChange.address}), t('mail.own.waitsHelp')))
   return {
     address,
     wanted: pendingChange?.address ?? null,

@@ -2,7 +2,13 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
-import {requestAddressChange, confirmMailAddress, mailConfirmationPath, removeMailAddress, requireAddressChangeByToken} from './address.actions.ts'
+import {
+  confirmMailAddress,
+  mailConfirmationPath,
+  removeMailAddress,
+  requestAddressChange,
+  requireAddressChangeByToken,
+} from './address.actions.ts'
 import {mailAddressField} from './address.fields.ts'
 import {mailAddressCard} from './address.page.ts'
 import {isMailEnabled} from './mail.ts'
@@ -58,7 +64,12 @@ export function mailAddressRoutes(router: Routes, deps: Deps): void {
     fields: {token: field.hidden(z.coerce.string())},
     values: (_, ctx) => parseQueryParams(ctx),
     async lead({id}, _, ctx) {
-      const {address} = await requireAddressChangeByToken(deps.db, id, deps.clock.now(), parseQueryParams(ctx).token ?? '')
+      const {address} = await requireAddressChangeByToken(
+        deps.db,
+        id,
+        deps.clock.now(),
+        parseQueryParams(ctx).token ?? '',
+      )
       return {address}
     },
     page: (_, t) => ({verb: t('mail.link.title')}),

@@ -16,7 +16,9 @@ const queryConfirmedAddresses = cachedQuery((db: Reader, {ids}: {ids: readonly s
 /** Confirmed addresses by account id, for the given open accounts or, by default, for all of them. */
 export async function loadMailAddresses(db: Reader, accountIds?: readonly string[]): Promise<Map<string, string>> {
   const rows = accountIds ? [] : await selectConfirmedAddresses(db).execute()
-  await inBatches([...(accountIds ?? [])], async (some) => rows.push(...(await queryConfirmedAddresses(db, {ids: some}))))
+  await inBatches([...(accountIds ?? [])], async (some) =>
+    rows.push(...(await queryConfirmedAddresses(db, {ids: some}))),
+  )
   return new Map(rows.map(({accountId, address}) => [accountId, address]))
 }
 

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import type {Message} from '#lib'
 import {isMailServerFailure} from './mail.ts'
-import {listCurrentMailFailures} from './trouble.store.ts'
+import {listCurrentMailFailures} from './undelivered.store.ts'
 
 export async function checkMailDelivery({db, clock, config}: Deps): Promise<{ok: boolean; message: Message}> {
   const reasons = await listCurrentMailFailures(db, clock.now())

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {requireMailAccountId} from './address.routes.ts'
-import {loadMailContent, listMailSentToAccount, decryptMailAddress} from './mail.store.ts'
+import {decryptMailAddress, listMailSentToAccount, loadMailContent} from './mail.store.ts'
 import {type MailContent, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'

@@ -4,14 +4,19 @@ import type {ReadTasks, Task, TaskTone} from '#services/tasks'
 import {mailAddressCard} from './address.page.ts'
 import {loadMailAddresses} from './address.store.ts'
 import {checkMailDelivery} from './check.ts'
-import {startMailSender} from './keep-sending.ts'
 import {isMailEnabled} from './mail.ts'
 import {deleteOldMail} from './outbox.store.ts'
+import {startMailSender} from './send-loop.ts'
 
 export {mailAddressField} from './address.fields.ts'
-export {accountOfConfirmedAddress, loadMailAddresses, saveMailAddress, listAccountsWithoutEmail} from './address.store.ts'
+export {
+  accountOfConfirmedAddress,
+  listAccountsWithoutEmail,
+  loadMailAddresses,
+  saveMailAddress,
+} from './address.store.ts'
 export {checkMailDelivery} from './check.ts'
-export {deleteMailForRecords, listMailForRecord, queueMail, cancelQueuedMail} from './mail.store.ts'
+export {cancelQueuedMail, deleteMailForRecords, listMailForRecord, queueMail} from './mail.store.ts'
 export {dropRestoredUnsentMail, isMailEnabled, type Mail, mailLink, maxMailBytes} from './mail.ts'
 export {sendDueMail} from './send.ts'
 

@@ -21,7 +21,9 @@ export async function acquireMailLease({db, clock}: Deps) {
     throw error
   }
   const extend = (ms: number) =>
-    retryOnLockConflict(() => db.updateTable('mailLease').set(ending(ms)).where('heldBy', '=', heldBy).executeTakeFirst())
+    retryOnLockConflict(() =>
+      db.updateTable('mailLease').set(ending(ms)).where('heldBy', '=', heldBy).executeTakeFirst(),
+    )
   const lost = new AbortController()
   const renewing = setInterval(async () => {
     const renewed = await extend(leaseMs).catch(() => null)

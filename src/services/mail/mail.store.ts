@@ -2,8 +2,8 @@
 
 import {deserialize, serialize} from 'node:v8'
 import {type Deps, isDuplicateKeyError, type Reader, type Tx, type Writer} from '#core'
-import {addMs, blindIndex, type Keys, newId, unsealBytes, seal, sealBytes, unseal} from '#lib'
-import {type MailContent, isMailEnabled, type Mail, mailRetryPeriodMs} from './mail.ts'
+import {addMs, blindIndex, type Keys, newId, seal, sealBytes, unseal, unsealBytes} from '#lib'
+import {isMailEnabled, type Mail, type MailContent, mailRetryPeriodMs} from './mail.ts'
 
 export const encryptMailAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 

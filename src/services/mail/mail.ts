@@ -42,7 +42,8 @@ export type MailFailureReason =
   | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 
-export const isMailServerFailure = (why: MailFailureReason | null): boolean => serverFailureReasons.some((one) => one === why)
+export const isMailServerFailure = (why: MailFailureReason | null): boolean =>
+  serverFailureReasons.some((one) => one === why)
 
 /** Returns whether email is enabled: a mail server is configured, or this is the demo, which shows emails on a page. */
 export const isMailEnabled = ({config}: {config: Config}): boolean => config.mail !== null || config.demo

@@ -42,6 +42,7 @@ async function requestToken({url, id, secret, refreshToken}: Client, signal: Abo
     .then((response) => response.json())
     .catch(() => null)
   const {data} = tokenResponseSchema.safeParse(answer)
-  if (!data) throw Object.assign(new MailTokenError(), {answer: errorResponseSchema.safeParse(answer).data?.error ?? null})
+  if (!data)
+    throw Object.assign(new MailTokenError(), {answer: errorResponseSchema.safeParse(answer).data?.error ?? null})
   return {value: data.access_token, expires: Date.now() + data.expires_in * 1000 - minuteMs}
 }

@@ -4,12 +4,12 @@
 import {can, type Deps, type Translate} from '#core'
 import {addMs, forbidden, maskMailAddress, minuteMs, newId} from '#lib'
 import {
+  buildPager,
   type Ctx,
   fact,
   formGroup,
   formModel,
   pageHead,
-  buildPager,
   parseQueryParams,
   type Routes,
   type ShownForm,
@@ -17,11 +17,11 @@ import {
 } from '#web'
 import {mailAddressField} from './address.fields.ts'
 import {requireMailAccountId} from './address.routes.ts'
-import {loadMailAddresses, listAccountsWithoutEmail} from './address.store.ts'
+import {listAccountsWithoutEmail, loadMailAddresses} from './address.store.ts'
 import {checkMailDelivery} from './check.ts'
-import {deleteMailForRecords, listMailForRecord, queueMail, decryptMailAddress} from './mail.store.ts'
+import {decryptMailAddress, deleteMailForRecords, listMailForRecord, queueMail} from './mail.store.ts'
 import {mailLink} from './mail.ts'
-import {retryUnsentMail, listUnreachedRecipients} from './trouble.store.ts'
+import {listUnreachedRecipients, retryUnsentMail} from './undelivered.store.ts'
 
 const path = '/health/mail'
 const pageSize = 100

@@ -2,7 +2,7 @@
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, retryOnLockConflict} from '#core'
 import {addMs, dayMs} from '#lib'
-import {mailRetryDelayMs, serverFailureReasons, type MailFailureReason} from './mail.ts'
+import {type MailFailureReason, mailRetryDelayMs, serverFailureReasons} from './mail.ts'
 import type {MailTable} from './tables.ts'
 
 type Db = Kysely<Database>
@@ -48,7 +48,11 @@ export const findMailRecipient = (db: Reader, accountId: string) =>
     .executeTakeFirst()
 
 /** Postpones all due mail at once while the server accepts nothing, instead of trying each one. */
-export async function postponeDueMail(db: Db, now: string, trouble: {why: MailFailureReason; answer: string | null}): Promise<void> {
+export async function postponeDueMail(
+  db: Db,
+  now: string,
+  trouble: {why: MailFailureReason; answer: string | null},
+): Promise<void> {
   const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
     const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: addMs(now, mailRetryDelayMs(attempts + 1))}
@@ -65,7 +69,9 @@ const earlyRetryReasons = serverFailureReasons.filter((why) => why !== 'silent')
 
 /** Makes the mail that waited for the server due at once, now that the server is back. */
 export const resumePostponedMail = (db: Db, now: string) =>
-  retryOnLockConflict(() => waiting(db).set({dueAt: now}).where('why', 'in', earlyRetryReasons).where('heldBy', 'is', null).execute())
+  retryOnLockConflict(() =>
+    waiting(db).set({dueAt: now}).where('why', 'in', earlyRetryReasons).where('heldBy', 'is', null).execute(),
+  )
 
 export const deleteMailContents = (db: Db, ids: string[]) =>
   retryOnLockConflict(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())

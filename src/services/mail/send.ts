@@ -3,9 +3,18 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {awaitStatements, type Deps} from '#core'
 import {addMs, isMailAddress, minuteMs, newId} from '#lib'
 import {acquireMailLease} from './lease.store.ts'
-import {loadMailContent, encryptMailAddress, decryptMailAddress} from './mail.store.ts'
-import {isMailEnabled, isMailServerFailure, mailRetryDelayMs, type MailFailureReason} from './mail.ts'
-import {findMailRecipient, type DueMail, listDueMail, deleteMailContents, claimMail, postponeDueMail, releaseMail, resumePostponedMail} from './outbox.store.ts'
+import {decryptMailAddress, encryptMailAddress, loadMailContent} from './mail.store.ts'
+import {isMailEnabled, isMailServerFailure, type MailFailureReason, mailRetryDelayMs} from './mail.ts'
+import {
+  claimMail,
+  type DueMail,
+  deleteMailContents,
+  findMailRecipient,
+  listDueMail,
+  postponeDueMail,
+  releaseMail,
+  resumePostponedMail,
+} from './outbox.store.ts'
 import type {MailFailure} from './smtp.ts'
 import {openSmtpConnection, type SmtpConnection} from './smtp.ts'
 
@@ -89,7 +98,12 @@ async function sendBatch(due: DueMail[], one: (mail: DueMail) => Promise<MailFai
   return made
 }
 
-async function attemptDelivery(deps: Deps, connection: SmtpConnection, mail: DueMail, cut: AbortSignal): Promise<MailFailure | 'sent' | null> {
+async function attemptDelivery(
+  deps: Deps,
+  connection: SmtpConnection,
+  mail: DueMail,
+  cut: AbortSignal,
+): Promise<MailFailure | 'sent' | null> {
   const {db, clock, keys} = deps
   const holder = newId()
   if (!(await claimMail(db, mail, holder, addMs(clock.now(), leaseMs)))) return null
@@ -107,7 +121,10 @@ async function attemptDelivery(deps: Deps, connection: SmtpConnection, mail: Due
   if (!to) return end('dropped', 'noAddress')
   if (!isMailAddress(to)) return end('failed', 'refused')
   const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
-  const trouble = await connection.send({...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt}, signal)
+  const trouble = await connection.send(
+    {...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt},
+    signal,
+  )
   const now = clock.now()
   const tried = {attempts: mail.attempts + 1, sentTo: encryptMailAddress(keys, to), why: null, answer: null, ...trouble}
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'

@@ -2,7 +2,7 @@
 import {createSecureContext, getCACertificates, type SecureContext} from 'node:tls'
 import type {MailConfig} from '#core'
 import type {MailContent, MailFailureReason} from './mail.ts'
-import {getMailAccessToken, clearCachedMailToken, MailTokenError} from './oauth.ts'
+import {clearCachedMailToken, getMailAccessToken, MailTokenError} from './oauth.ts'
 
 export type SmtpConnection = {
   /** Sends one email. Returns null if the server accepted it, and otherwise the failure. */
@@ -45,7 +45,10 @@ export async function openSmtpConnection(
           if (renew) clearCachedMailToken(oauth)
           // The token request must time out before the SMTP connection does, or the failure would be attributed to the
           // mail server.
-          getMailAccessToken(oauth, Math.ceil(timeoutMs / 2)).then(({value, expires}) => done(null, value, expires), done)
+          getMailAccessToken(oauth, Math.ceil(timeoutMs / 2)).then(
+            ({value, expires}) => done(null, value, expires),
+            done,
+          )
         },
       },
     }),
@@ -85,7 +88,6 @@ export async function openSmtpConnection(
     close: () => transport.close({force: true}),
   }
 }
-
 
 /**
  * A delivery failure. `answer` holds only the status codes of the server's reply, because the reply's text may quote

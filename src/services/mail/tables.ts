@@ -1,4 +1,4 @@
-import type {MailState, MailFailureReason} from './mail.ts'
+import type {MailFailureReason, MailState} from './mail.ts'
 
 declare module '#core' {
   interface Database {

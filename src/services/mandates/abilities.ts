@@ -1,4 +1,4 @@
-import {type DefineAbilities, approverOffices, type Role} from '#core'
+import {approverOffices, type DefineAbilities, type Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
@@ -22,9 +22,11 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
   const chief = provinces('head-of-office')
   const within = (...roles: Role[]) => ({unitId: {$in: [...new Set([...units(...roles), ...chief])]}})
   allow('read', 'Mandate', {accountId: me})
-  if (has(...mandateConfirmerRoles, ...mandateRecorderRoles)) allow('read', 'Mandate', within(...mandateConfirmerRoles, ...mandateRecorderRoles))
+  if (has(...mandateConfirmerRoles, ...mandateRecorderRoles))
+    allow('read', 'Mandate', within(...mandateConfirmerRoles, ...mandateRecorderRoles))
   if (has(...mandateRecorderRoles)) allow(['record', 'end'], 'Mandate', within(...mandateRecorderRoles))
-  for (const office of approverOffices) if (has(office)) allow('give', 'Mandate', {office, unitId: {$in: units(office)}})
+  for (const office of approverOffices)
+    if (has(office)) allow('give', 'Mandate', {office, unitId: {$in: units(office)}})
   if (has(...mandateConfirmerRoles))
     allow('confirm', 'Mandate', {
       ...within(...mandateConfirmerRoles),

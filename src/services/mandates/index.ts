@@ -3,7 +3,7 @@
 
 import {canSome, hasRole, type Module} from '#core'
 import {signerOfficeRoles} from '#services/accounts'
-import {anyAudience, countTask, type ReadTasks, defineTaskSource, whoCan} from '#services/tasks'
+import {anyAudience, countTask, defineTaskSource, type ReadTasks, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
@@ -11,16 +11,16 @@ import {roleOrderTasks} from './role-order.tasks.ts'
 import {roleOrderActName} from './role-order.ts'
 
 export {confirmMandate, loadUnitsUnderOffice, recordMandate} from './mandate.actions.ts'
-export {type MandateRow, listMandates} from './mandate.store.ts'
-export {mandateEndDate, type MandateState, mandatePath, mandateState} from './mandate.ts'
+export {listMandates, type MandateRow} from './mandate.store.ts'
+export {type MandateState, mandateEndDate, mandatePath, mandateState} from './mandate.ts'
 export {
-  updateMandateCitations,
-  endOrderMandatesForOfficials,
+  createMandateByOrder,
   endMandatesByOrder,
   endMandatesOfOfficials,
-  createMandateByOrder,
+  endOrderMandatesForOfficials,
   mandatesBetween,
   restoreMandate,
+  updateMandateCitations,
 } from './mandate-by-order.ts'
 
 const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {

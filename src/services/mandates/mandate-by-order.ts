@@ -1,6 +1,12 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
 import {cachedQuery, hasChangedFields, loadRecordEvents, type Reader, readInBatches, type Tx, type Writer} from '#core'
-import {buildAccountAlert, invalidateAbility, type EndedDuty, type MandateTable, secureAccountBeforeRestore} from '#services/accounts'
+import {
+  buildAccountAlert,
+  type EndedDuty,
+  invalidateAbility,
+  type MandateTable,
+  secureAccountBeforeRestore,
+} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
 
@@ -54,7 +60,11 @@ export async function endMandatesByOrder(tx: Tx, orderId: string, on: Day): Prom
 }
 
 /** Ends, as of today, the mandates that an order granted to the given officials. */
-export async function endOrderMandatesForOfficials(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
+export async function endOrderMandatesForOfficials(
+  tx: Tx,
+  orderId: string,
+  officialIds: readonly string[],
+): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, tx.today))
     if (row.orderId === orderId) await end(tx, row, tx.today)
 }
@@ -73,7 +83,12 @@ export async function updateMandateCitations(
 }
 
 /** Ends all mandates of officials who leave on the given date, whichever order granted them. */
-export async function endMandatesOfOfficials(tx: Tx, officialIds: readonly string[], on: Day, lost?: EndedDuty): Promise<void> {
+export async function endMandatesOfOfficials(
+  tx: Tx,
+  officialIds: readonly string[],
+  on: Day,
+  lost?: EndedDuty,
+): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
 }
@@ -87,7 +102,12 @@ export async function restoreMandate(tx: Tx, row: MandateTable, officialId: stri
   // Find the first of the end events, because correcting the date may have ended the mandate more than once.
   const ending = history[history.findIndex(({payload}) => payload?.after?.officialId !== officialId) - 1]
   const [ofOrder] = row.orderId ? await loadRecordEvents(tx.db, 'Order', row.orderId, 1) : []
-  if (!ending || (ofOrder && ofOrder.id > ending.id) || !(await secureAccountBeforeRestore(tx, row.accountId, ending.id))) return
+  if (
+    !ending ||
+    (ofOrder && ofOrder.id > ending.id) ||
+    !(await secureAccountBeforeRestore(tx, row.accountId, ending.id))
+  )
+    return
   const values = {office: {key: `role.${row.office}`}, order: row.orderNumber}
   const alert = await buildAccountAlert(tx, row.accountId, 'mandate.alert.restored', values)
   await mandates.change(tx, row, {endedOn: (ending.payload?.before?.day ?? null) as Day | null}, 'restored', {alert})
@@ -115,14 +135,15 @@ const listOrderMandates = (db: Writer, orderId: string, on: Day): Promise<Mandat
     .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', on)]))
     .execute()
 
-const queryMandatesInPeriod = cachedQuery((db: Reader, {unitIds, from, to}: {unitIds: readonly string[]; from: Day; to: Day}) =>
-  db
-    .selectFrom('mandate')
-    .selectAll()
-    .where('unitId', 'in', unitIds)
-    .where('fromDay', '<=', to)
-    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', from)]))
-    .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', from)])),
+const queryMandatesInPeriod = cachedQuery(
+  (db: Reader, {unitIds, from, to}: {unitIds: readonly string[]; from: Day; to: Day}) =>
+    db
+      .selectFrom('mandate')
+      .selectAll()
+      .where('unitId', 'in', unitIds)
+      .where('fromDay', '<=', to)
+      .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', from)]))
+      .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', from)])),
 )
 
 /** Mandates over the offices of some units that are in force on some day of a period. */

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
-import {accountById, invalidateAbility, type MandateTable, listOpenUnitNames} from '#services/accounts'
+import {accountById, invalidateAbility, listOpenUnitNames, type MandateTable} from '#services/accounts'
 import {orderRegister, validateTypedNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
@@ -50,7 +50,11 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
 }
 
 /** The units whose approval requests reach an office of this unit: the unit itself and those that report to it. */
-export async function loadUnitsUnderOffice({db, today}: Tx, {modules}: Pick<Deps, 'modules'>, unitId: string): Promise<Set<string>> {
+export async function loadUnitsUnderOffice(
+  {db, today}: Tx,
+  {modules}: Pick<Deps, 'modules'>,
+  unitId: string,
+): Promise<Set<string>> {
   const resolve = modules.map(({scopes}) => scopes?.unit).find(Boolean)
   const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)
   return new Set(reached?.get(unitId))

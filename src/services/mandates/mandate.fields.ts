@@ -1,10 +1,10 @@
 // The fields of the form that records a mandate.
 
-import {mandateKinds, approverOffices} from '#core'
+import {approverOffices, mandateKinds} from '#core'
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {optionalTickedValues, choices, problemAt} from '#web/fields'
+import {choices, optionalTickedValues, problemAt} from '#web/fields'
 
 export const mandateScanKinds = ['pdf', 'png', 'jpg'] as const
 
@@ -39,7 +39,11 @@ export const mandateFields = (matters: readonly string[]) => ({
 
 export type NewMandate = Input<ReturnType<typeof mandateFields>>
 
-export const mandateScanField = field.file({...texts('scan'), optional: true, accept: buildAcceptAttribute(mandateScanKinds)})
+export const mandateScanField = field.file({
+  ...texts('scan'),
+  optional: true,
+  accept: buildAcceptAttribute(mandateScanKinds),
+})
 
 export const validateMandateDates = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
   ...(fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'mandate.problem.endsBeforeItBegins')] : []),

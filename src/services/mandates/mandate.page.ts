@@ -1,7 +1,7 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {parseMandateAgencies, parseMandateMatters} from '#services/accounts'
 import {type ApprovalKind, type OfficeNames, signatureLines} from '#services/approvals'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
 import type {MandateRow} from './mandate.store.ts'
@@ -48,7 +48,13 @@ export function mandatesPage(rows: MandateRow[], context: MandatePageContext) {
   }
 }
 
-type MandatePageData = {row: MandateRow; names: OfficeNames; files: object[]; history: RecordTimeline; orderHref: string | null}
+type MandatePageData = {
+  row: MandateRow
+  names: OfficeNames
+  files: object[]
+  history: RecordTimeline
+  orderHref: string | null
+}
 
 export function mandatePage({row, names, files, history, orderHref}: MandatePageData, context: MandatePageContext) {
   const {caller, lang, units, kinds, t} = context

@@ -8,9 +8,9 @@ import {listRoutes} from '#services/lists'
 import {orderRegister, typedNumberQuestions} from '#services/registers'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
-import {confirmMandate, endMandate, canRecordMandate, recordMandate} from './mandate.actions.ts'
-import {validateMandateDates, mandateFields, mandateScanField, mandateScanKinds} from './mandate.fields.ts'
-import {mandatePage, mandatesPage, type MandatePageContext} from './mandate.page.ts'
+import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
+import {mandateFields, mandateScanField, mandateScanKinds, validateMandateDates} from './mandate.fields.ts'
+import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
 import {
   findAccountByText,
   likelySigners,
@@ -36,7 +36,9 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     postTo: mandatesPath,
     async load({state: {caller}}) {
       if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
-      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => canRecordMandate(caller.ability, id))
+      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) =>
+        canRecordMandate(caller.ability, id),
+      )
       return {units, kinds: await loadApprovalKinds(deps.modules)}
     },
     fields: {...mandateFields([]), scan: mandateScanField},
@@ -68,7 +70,8 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       const {meant} = await findAccountByText(tx.db, input.accountId)
       const id = await recordMandate(tx, deps, {...input, accountId: meant?.id ?? ''})
       const owner = {subject: 'Mandate', subjectId: id, unitId: input.unitId} as const
-      if (scan) await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: mandateScanKinds, field: 'scan'})
+      if (scan)
+        await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: mandateScanKinds, field: 'scan'})
       return id
     },
     redirect: mandatePath,

@@ -1,6 +1,15 @@
-import {type Ability, cachedQuery, entity, columnMatchesSearch, approverOffices, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  approverOffices,
+  cachedQuery,
+  columnMatchesSearch,
+  entity,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import type {MandateTable} from '#services/accounts'
-import {nameWithoutTitle, inThaiOrder, isSameName} from '#thai'
+import {inThaiOrder, isSameName, nameWithoutTitle} from '#thai'
 import {mandatePath} from './mandate.ts'
 
 export const mandates = entity('mandate', {

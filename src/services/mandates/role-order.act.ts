@@ -16,7 +16,11 @@ export const roleOrderPaperAct: PaperAct = {
       .execute()
     const over = unitId ?? typing.actor.grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId ?? null
     return {
-      ...buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: roleOrderActName}),
+      ...buildOfficeAuthority(typing, {
+        offices: ['governor', 'deputy-governor'],
+        unitId: over,
+        matter: roleOrderActName,
+      }),
       concerned,
     }
   },

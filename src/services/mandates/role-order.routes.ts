@@ -1,7 +1,13 @@
 // Confirms role assignments from a signed paper order, for signers who do not sign in to Mukda.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {confirmGrant, buildGrantRows, selectGrantsConfirmedByOrder, grantsToConfirm, listDuplicateHolderWarnings} from '#services/accounts'
+import {
+  buildGrantRows,
+  confirmGrant,
+  grantsToConfirm,
+  listDuplicateHolderWarnings,
+  selectGrantsConfirmedByOrder,
+} from '#services/accounts'
 import {markFromPaper, offerSigners, paperFields, requiredScansField} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
@@ -26,7 +32,10 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       if (!canSome(caller.ability, 'record', 'RoleGrant')) throw forbidden()
       const grants = await grantsToConfirm(db, caller.ability, clock.today(), 'record')
       const rows = await buildGrantRows(deps, caller.ability, grants, lang)
-      return Array.fromAsync(rows, async (row, at) => ({...row, warnings: await listDuplicateHolderWarnings(db, grants[at]!)}))
+      return Array.fromAsync(rows, async (row, at) => ({
+        ...row,
+        warnings: await listDuplicateHolderWarnings(db, grants[at]!),
+      }))
     },
     elsewhere: (waiting) =>
       waiting.length > 0 ? null : {location: roleOrdersPath, flash: {key: 'identity.order.noneWaits'}},

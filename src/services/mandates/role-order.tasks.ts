@@ -1,5 +1,11 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
-import {confirmingRoles, selectGrantsConfirmedByOrder, grantsToConfirm, hasOtherRoleHolder, signerOfficeRoles} from '#services/accounts'
+import {
+  confirmingRoles,
+  grantsToConfirm,
+  hasOtherRoleHolder,
+  selectGrantsConfirmedByOrder,
+  signerOfficeRoles,
+} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import {roleOrdersPath} from './role-order.ts'
@@ -22,7 +28,9 @@ export async function roleOrderTasks(
     tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${roleOrdersPath}/new`, tone})
   }
   if (!hasRole(actor, ...signerOfficeRoles)) return tasks
-  const recent = await selectGrantsConfirmedByOrder(db, ability).where('recordedOn', '>=', addDays(today, -shownDays)).execute()
+  const recent = await selectGrantsConfirmedByOrder(db, ability)
+    .where('recordedOn', '>=', addDays(today, -shownDays))
+    .execute()
   const latest = recent[0]?.confirmedAt
   if (!latest) return tasks
   const label = {key: 'identity.order.told'}

@@ -1,13 +1,23 @@
 // Finds the accounts that recent changes may concern. An approximate result is safe, because each account is then
 // checked with its own permissions: extra accounts only cost time, and anyone missed is notified in the morning.
 
-import {anyTable, columnsOfTable, type Deps, loadRecordEvents, inBatches, type Reader, type Role, recordKinds} from '#core'
+import {
+  anyTable,
+  columnsOfTable,
+  type Deps,
+  inBatches,
+  loadRecordEvents,
+  type Reader,
+  type Role,
+  recordKinds,
+} from '#core'
 import {pluckIds} from '#lib'
 import {allGrantsInForce} from '#services/accounts'
 
 type Change = {id: string; subject: string; subjectId: string}
 
-export const listPendingNoticeChanges = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
+export const listPendingNoticeChanges = (db: Reader): Promise<Change[]> =>
+  db.selectFrom('noticeChange').selectAll().execute()
 
 export const deleteNoticeChanges = (db: Deps['db'], changes: readonly Change[]) =>
   inBatches(pluckIds(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
@@ -34,7 +44,8 @@ export async function findAffectedAccounts(deps: Deps, changes: readonly Change[
   const today = deps.clock.today()
   const records = [...new Map(changes.map((it) => [`${it.subject} ${it.subjectId}`, it])).values()]
   const named = new Set<string>()
-  for (const record of records.slice(0, maxRecords)) for (const id of await loadReferencedIds(deps, record)) named.add(id)
+  for (const record of records.slice(0, maxRecords))
+    for (const id of await loadReferencedIds(deps, record)) named.add(id)
   const grants = await allGrantsInForce(db, today)
   const reach = new Map<string, string[]>()
   for (const [kind, resolve] of deps.modules.flatMap(({scopes = {}}) => Object.entries(scopes))) {

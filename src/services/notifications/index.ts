@@ -4,7 +4,7 @@ import type {Module} from '#core'
 import {isMailEnabled} from '#services/mail'
 import {noticePreferences} from './notice.store.ts'
 import {notifyOfChanges, sendDigests} from './notify.ts'
-import {digestJob, changeNotificationJob, createNoticeChangeListener, scheduleDigests} from './planning.ts'
+import {changeNotificationJob, createNoticeChangeListener, digestJob, scheduleDigests} from './planning.ts'
 
 export {lineMessagePath} from './notice.ts'
 

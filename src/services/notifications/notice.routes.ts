@@ -1,14 +1,21 @@
 import {type Deps, hasChangedFields, insertOrRefuse} from '#core'
-import {createObjectCache, conflict, notFound} from '#lib'
+import {conflict, createObjectCache, notFound} from '#lib'
 import {requireSignedInAccount} from '#services/accounts'
 import {qrPicture} from '#services/documents'
-import {loadMailAddresses, isMailEnabled} from '#services/mail'
+import {isMailEnabled, loadMailAddresses} from '#services/mail'
 import {isDay} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
-import {noticePreferences, loadNoticePreferences} from './notice.store.ts'
-import {lineMessagesPath, type NoticeItem, noticesPath, lineMessageTopics, noticeFrequencies, defaultNoticePreferences} from './notice.ts'
+import {loadNoticePreferences, noticePreferences} from './notice.store.ts'
+import {
+  defaultNoticePreferences,
+  lineMessagesPath,
+  lineMessageTopics,
+  type NoticeItem,
+  noticeFrequencies,
+  noticesPath,
+} from './notice.ts'
+import {collectPendingNoticeItems} from './pending-items.ts'
 import {buildNoticeLines} from './text.ts'
-import {collectPendingNoticeItems} from './waiting.ts'
 
 const pace = field.radios(noticeFrequencies, 'notice.pace', {help: true})
 
@@ -17,7 +24,10 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
     path: noticesPath,
     async load(ctx) {
       const {id} = requireSignedInAccount(ctx)
-      const [[row], addresses] = await Promise.all([loadNoticePreferences(deps.db, [id]), loadMailAddresses(deps.db, [id])])
+      const [[row], addresses] = await Promise.all([
+        loadNoticePreferences(deps.db, [id]),
+        loadMailAddresses(deps.db, [id]),
+      ])
       return {accountId: id, row, address: isMailEnabled(deps) ? (addresses.get(id) ?? null) : null}
     },
     fields: {meeting: pace, decide: pace, returned: pace, asked: pace, deadline: pace, other: pace},

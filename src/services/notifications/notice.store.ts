@@ -37,7 +37,8 @@ const reachable = (db: Reader) =>
 
 export type NoticeRecipient = Awaited<ReturnType<typeof loadNoticeRecipients>>[number]
 
-export const loadNoticeRecipients = (db: Reader, ids: string[]) => reachable(db).where('account.id', 'in', ids).execute()
+export const loadNoticeRecipients = (db: Reader, ids: string[]) =>
+  reachable(db).where('account.id', 'in', ids).execute()
 
 /** Accounts that have not been checked for this day's digest. */
 export const listAccountsAwaitingDigest = (db: Reader, day: Day, limit: number) =>

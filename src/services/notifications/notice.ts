@@ -41,7 +41,12 @@ function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): 
  * one email.
  * @param due the notification frequencies that are due now
  */
-export function selectItemsToNotify(all: readonly PendingNoticeItem[], before: NotifiedItems | null, choices: NoticePreferences, due: readonly NoticeFrequency[]) {
+export function selectItemsToNotify(
+  all: readonly PendingNoticeItem[],
+  before: NotifiedItems | null,
+  choices: NoticePreferences,
+  due: readonly NoticeFrequency[],
+) {
   const known = before ?? {}
   const paceOf = ({kind}: PendingNoticeItem) => choices[kind]
   const wanted = all.filter((it) => paceOf(it) !== 'never')
@@ -72,5 +77,8 @@ export const lineMessagesPath = '/line'
 export const lineMessageTopics = ['request', 'meeting', 'paper', 'something'] as const
 
 /** Returns the path of the page that prepares a LINE message directing another person to `href`. */
-export const lineMessagePath = (occasion: (typeof lineMessageTopics)[number], href: string, day: Day | null = null): string =>
-  withQuery(lineMessagesPath, {for: occasion, to: href, on: day})
+export const lineMessagePath = (
+  occasion: (typeof lineMessageTopics)[number],
+  href: string,
+  day: Day | null = null,
+): string => withQuery(lineMessagesPath, {for: occasion, to: href, on: day})

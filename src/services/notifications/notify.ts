@@ -1,17 +1,30 @@
 // The two jobs that notify people: soon after a change, and each morning.
-import {runReadOnlyRequest, type Deps, inBatches, transact} from '#core'
+import {type Deps, inBatches, runReadOnlyRequest, transact} from '#core'
 import {readJson} from '#lib'
 import {buildAccountActor} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {isMailEnabled, mailLink, queueMail} from '#services/mail'
 import {addDays, type Day, weekdayOf} from '#thai'
 import {createIdleWaiter} from '#web'
-import {listPendingNoticeChanges, findAffectedAccounts, deleteNoticeChanges} from './concerned.store.ts'
-import {type NoticeRecipient, loadNoticePreferences, lockNotificationStates, loadNoticeRecipients, saveNotificationState, listAccountsAwaitingDigest} from './notice.store.ts'
-import {type NotifiedItems, type NoticeFrequency, selectItemsToNotify, defaultNoticePreferences, type PendingNoticeItem} from './notice.ts'
+import {deleteNoticeChanges, findAffectedAccounts, listPendingNoticeChanges} from './concerned.store.ts'
+import {
+  listAccountsAwaitingDigest,
+  loadNoticePreferences,
+  loadNoticeRecipients,
+  lockNotificationStates,
+  type NoticeRecipient,
+  saveNotificationState,
+} from './notice.store.ts'
+import {
+  defaultNoticePreferences,
+  type NoticeFrequency,
+  type NotifiedItems,
+  type PendingNoticeItem,
+  selectItemsToNotify,
+} from './notice.ts'
+import {collectPendingNoticeItems} from './pending-items.ts'
 import {scheduleDigests} from './planning.ts'
 import {buildNoticeMail} from './text.ts'
-import {collectPendingNoticeItems} from './waiting.ts'
 
 /** This many people are notified in one transaction. */
 const batchSize = 10
@@ -59,7 +72,12 @@ function listDueFrequencies(morning: Day | null, last: Day | null): NoticeFreque
  * Emails each person their new tasks. The email is queued in the transaction that marks the tasks as notified, so no
  * one is notified twice.
  */
-async function notify(deps: Deps, {caller}: JobRun, people: readonly NoticeRecipient[], morning: Day | null): Promise<void> {
+async function notify(
+  deps: Deps,
+  {caller}: JobRun,
+  people: readonly NoticeRecipient[],
+  morning: Day | null,
+): Promise<void> {
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
   const found = new Map<string, PendingNoticeItem[] | null>()
@@ -72,7 +90,9 @@ async function notify(deps: Deps, {caller}: JobRun, people: readonly NoticeRecip
       const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? defaultNoticePreferences
-      const notice = waiting && selectItemsToNotify(waiting, readJson<NotifiedItems>(was), choices, listDueFrequencies(morning, digestOn))
+      const notice =
+        waiting &&
+        selectItemsToNotify(waiting, readJson<NotifiedItems>(was), choices, listDueFrequencies(morning, digestOn))
       const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)
         await saveNotificationState(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)

@@ -1,7 +1,7 @@
 // Schedules the notification jobs. A change only stores its records' ids; a job finds whom they concern.
 
 import {type Deps, insertMany, type Listener} from '#core'
-import {startOfBangkokDay, idPattern, newId} from '#lib'
+import {idPattern, newId, startOfBangkokDay} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {isMailEnabled} from '#services/mail'
 
@@ -37,7 +37,11 @@ export const createNoticeChangeListener = (deps: Deps): Listener => ({
     if (records.size === 0) return
     const rows = [...records].map(([subjectId, subject]) => ({id: newId(), subject, subjectId}))
     await insertMany(db, 'noticeChange', rows)
-    await scheduleJob(db, {kind: changeNotificationJob, slot: changeNotificationJob, runAt: instant(Date.parse(now) + gatherMs)})
+    await scheduleJob(db, {
+      kind: changeNotificationJob,
+      slot: changeNotificationJob,
+      runAt: instant(Date.parse(now) + gatherMs),
+    })
   },
 })
 
@@ -46,5 +50,9 @@ export async function scheduleDigests(deps: Deps): Promise<void> {
   if (!isMailEnabled(deps)) return
   const now = Date.parse(deps.clock.now())
   const seven = Date.parse(startOfBangkokDay(instant(now))) + 7 * hour
-  await scheduleJob(deps.db, {kind: digestJob, slot: digestJob, runAt: instant(now < seven ? seven : seven + 24 * hour)})
+  await scheduleJob(deps.db, {
+    kind: digestJob,
+    slot: digestJob,
+    runAt: instant(now < seven ? seven : seven + 24 * hour),
+  })
 }

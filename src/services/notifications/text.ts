@@ -32,10 +32,12 @@ function formatItemText({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang
 export function buildNoticeLines(all: readonly NoticeItem[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
   const secret = sorted.find(({label}) => label === null)
-  return [...Map.groupBy(sorted, (it) => formatItemText((it.label === null && secret) || it, lang))].map(([text, alike]) => {
-    const [href = '/', other] = new Set(alike.map((it) => it.href))
-    return {words: text, href: other ? '/' : href}
-  })
+  return [...Map.groupBy(sorted, (it) => formatItemText((it.label === null && secret) || it, lang))].map(
+    ([text, alike]) => {
+      const [href = '/', other] = new Set(alike.map((it) => it.href))
+      return {words: text, href: other ? '/' : href}
+    },
+  )
 }
 
 const maxLines = 12

@@ -5,7 +5,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import type {Deps} from '#core'
 import {Refusal, seal, unseal} from '#lib'
 import type {Ctx} from '#web'
-import {createTwoLevelLimiter} from './allowance.ts'
+import {createTwoLevelLimiter} from './rate-limiter.ts'
 
 const minWritingMs = 20_000
 const longestRestMs = 300

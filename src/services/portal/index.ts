@@ -3,12 +3,12 @@
 export {currentReceiptDate} from './office-hours.ts'
 export {portalRoutes} from './portal.routes.ts'
 export {
-  buildPortalFollowUpForm,
   asPortalSender,
+  buildPortalFollowUpForm,
+  type PortalSender,
   type PortalTracking,
   portalFileFields,
-  type PortalSender,
-  type SubmittedPortalForm,
   prepareSecretSenderFiles,
+  type SubmittedPortalForm,
 } from './portal.ts'
 export {isReceiptCode, newReceiptCode, randomCode, receiptHash} from './receipt-code.ts'

@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {type Clock, startOfBangkokDay} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
-import {type Calendar, type Day, dayNumber, isWorkingDay, dayFromNumber} from '#thai'
+import {type Calendar, type Day, dayFromNumber, dayNumber, isWorkingDay} from '#thai'
 
 /**
  * Returns the date on which a submission counts as received. Times are `HH:MM`. In a year without a holiday table every

@@ -4,32 +4,39 @@
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {buildRefusalNotice} from '#services/accounts'
-import {type CleanedUpload, cleanUploads, validateUploads, filterUploadsByField} from '#services/files'
+import {type CleanedUpload, cleanUploads, filterUploadsByField, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
   callerWithSubmission,
-  redirectAfterChange,
   type Fields,
   type FormDeclaration,
   formGroup,
   formRoute,
-  initialFormState,
   type Input,
+  initialFormState,
+  listPortals,
   type Portal,
   parseFields,
-  listPortals,
   type Routes,
+  redirectAfterChange,
   show,
   translatorFor,
   wantsJson,
 } from '#web'
-import {createRateLimiter, createTwoLevelLimiter} from './allowance.ts'
-import {createSubmissionGate, assertNotRateLimited} from './gate.ts'
-import {asPortalSender, receiptCodeFields, receiptCodePage, type PortalTracking, type PortalSender, type SubmittedPortalForm} from './portal.ts'
+import {assertNotRateLimited, createSubmissionGate} from './gate.ts'
+import {
+  asPortalSender,
+  type PortalSender,
+  type PortalTracking,
+  receiptCodeFields,
+  receiptCodePage,
+  type SubmittedPortalForm,
+} from './portal.ts'
+import {createPublicUploadReceiver} from './public-uploads.ts'
+import {createRateLimiter, createTwoLevelLimiter} from './rate-limiter.ts'
 import {receiptHash} from './receipt-code.ts'
-import {createPublicUploadReceiver} from './strangers-files.ts'
-import {type PortalVisit, createVisitCookie} from './visit.ts'
+import {createVisitCookie, type PortalVisit} from './visit.ts'
 
 /** Something that a sender adds later: how to store it, and the message shown afterwards. */
 type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
@@ -48,7 +55,10 @@ export type PortalHandlers<S extends PortalSender> = {
 }
 
 /** A portal's submission form, which issues a receipt code. */
-type SubmissionForm<F extends Fields> = Pick<FormDeclaration<unknown, NoInfer<F>, unknown>, 'adapt' | 'widgets' | 'values' | 'check'> & {
+type SubmissionForm<F extends Fields> = Pick<
+  FormDeclaration<unknown, NoInfer<F>, unknown>,
+  'adapt' | 'widgets' | 'values' | 'check'
+> & {
   fields: F
   view: string
   /** Loads the data that the template needs in addition to the form. */

@@ -1,13 +1,13 @@
 // Types and forms for a member of the public who tracks a submission without an account.
 import {z} from 'zod'
-import {type Caller, anonymousActor, type Translate} from '#core'
+import {anonymousActor, type Caller, type Translate} from '#core'
 import {newId} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildRefusalNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
-import {type Fields, type FormState, field, formModel, parseFields, type RequestState, buildFormWidgets} from '#web'
+import {buildFormWidgets, type Fields, type FormState, field, formModel, parseFields, type RequestState} from '#web'
+import {maxPortalUploadMegabytes} from './public-uploads.ts'
 import {fromThaiKeyboard} from './receipt-code.ts'
-import {maxPortalUploadMegabytes} from './strangers-files.ts'
 import type {PortalVisit} from './visit.ts'
 
 /** The sender of a portal submission. `reference` is the submission's number as shown to the sender. */
@@ -22,7 +22,13 @@ export type SubmittedPortalForm = {form: string | null; formState: FormState}
 export const asPortalSender = (caller: Caller): Caller => ({...caller, actor: {...anonymousActor, name: 'ผู้ร้อง'}})
 
 /** Builds the view model of a form on the progress page. `messages` is the key prefix of its labels. */
-export function buildPortalFollowUpForm(name: string, fields: Fields, messages: string, {form, formState}: SubmittedPortalForm, t: Translate) {
+export function buildPortalFollowUpForm(
+  name: string,
+  fields: Fields,
+  messages: string,
+  {form, formState}: SubmittedPortalForm,
+  t: Translate,
+) {
   const own = form === name ? formState : null
   const {visible} = buildFormWidgets(fields, messages, t)
   return formModel({fields: visible, submission: newId()}, own?.values ?? {}, own?.problems ?? [], t)

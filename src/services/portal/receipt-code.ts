@@ -13,14 +13,17 @@ export const randomCode = (count: number): string =>
 export const newReceiptCode = (): string => Array.from({length: 5}, () => randomCode(4)).join('-')
 
 /** Returns whether a code generated elsewhere has the format of `newReceiptCode`. */
-export const isReceiptCode = (code: string): boolean => new RegExp(`^[${codeAlphabet}]{4}(-[${codeAlphabet}]{4}){4}$`).test(code)
+export const isReceiptCode = (code: string): boolean =>
+  new RegExp(`^[${codeAlphabet}]{4}(-[${codeAlphabet}]{4}){4}$`).test(code)
 
 /** The characters that the keys of `codeAlphabet` produce on the Thai (Kedmanee) keyboard, without and with Shift. */
 const thaiKeys = [
   '/ - ภ ถ ุ ึ ค ต ฟ ิ แ ก ำ ด เ ้ ่ า ท ื ย ๆ พ ห ะ อ ไ ป ั ผ',
   '๑ ๒ ๓ ๔ ู ฿ ๕ ๖ ฤ ฺ ฉ ฏ ฎ โ ฌ ็ ๋ ษ ? ์ ญ ๐ ฑ ฆ ธ ฮ " ) ํ (',
 ]
-const characterByThaiKey = new Map(thaiKeys.flatMap((row) => row.split(' ').map((key, at) => [key, codeAlphabet[at]] as const)))
+const characterByThaiKey = new Map(
+  thaiKeys.flatMap((row) => row.split(' ').map((key, at) => [key, codeAlphabet[at]] as const)),
+)
 
 /** Converts a code typed with the Thai keyboard layout to the intended characters. Other text is returned unchanged. */
 export function fromThaiKeyboard(typed: string): string {

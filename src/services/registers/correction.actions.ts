@@ -4,7 +4,13 @@ import {invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {buildRegisterEvent} from './number.actions.ts'
 import {assertRegisterEntryDate, lockEditableRegister} from './register.actions.ts'
-import {listRegisterKinds, findRegisterNumber, updateRegisterKind, updateRegisterNumber, updateRegister} from './register.store.ts'
+import {
+  findRegisterNumber,
+  listRegisterKinds,
+  updateRegister,
+  updateRegisterKind,
+  updateRegisterNumber,
+} from './register.store.ts'
 import {formatDocumentNumber} from './register.ts'
 
 /**
@@ -24,7 +30,12 @@ type Correction = {label: string; takenOn: Day; withdraw: boolean; reason: strin
  * skipped number.
  * @throws Refusal invalid; conflict
  */
-export async function correctRegisterEntry(tx: Tx, registerId: string, number: number, input: Correction): Promise<void> {
+export async function correctRegisterEntry(
+  tx: Tx,
+  registerId: string,
+  number: number,
+  input: Correction,
+): Promise<void> {
   const {label, takenOn, withdraw, reason, version} = input
   const register = await lockEditableRegister(tx, registerId)
   const entry = await requireManualRegisterEntry(tx.db, registerId, number)

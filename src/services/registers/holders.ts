@@ -22,7 +22,9 @@ export async function loadNumberedDocumentPaths(
     const readable = selectReadableIds(db, ability, kinds.get(subject))
     return readable ? [{subject, ids: rows.map(({subjectId}) => subjectId ?? ''), readable}] : []
   })
-  const seen = new Set((await findReadableEventSubjects(db, lookups)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
+  const seen = new Set(
+    (await findReadableEventSubjects(db, lookups)).map(({subject, subjectId}) => `${subject} ${subjectId}`),
+  )
   return new Map(
     numbers
       .filter(({subject, subjectId}) => seen.has(`${subject} ${subjectId}`))

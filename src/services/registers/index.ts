@@ -5,21 +5,27 @@ import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
 
-export {freeOutsideNumber, type NumberedDocument, recordOutsideNumber, issueRegisterNumber, type RegisterNumberRequest} from './number.actions.ts'
+export {
+  freeOutsideNumber,
+  issueRegisterNumber,
+  type NumberedDocument,
+  type RegisterNumberRequest,
+  recordOutsideNumber,
+} from './number.actions.ts'
 export {openRegister, unusedRegisters} from './opening.actions.ts'
 export {nextOrderNumber, provinceName} from './register.store.ts'
 export {
   announcementRegister,
   certificateRegister,
+  documentYearRange,
+  formatDocumentNumber,
   letterRegister,
   orderRegister,
-  documentYearRange,
   parseDocumentNumber,
   registersPath,
   registerYear,
-  formatDocumentNumber,
 } from './register.ts'
-export {numberGapQuestions, recordTypedOrderNumber, validateTypedNumber, typedNumberQuestions} from './typed-number.ts'
+export {numberGapQuestions, recordTypedOrderNumber, typedNumberQuestions, validateTypedNumber} from './typed-number.ts'
 
 export const registers: Module = {
   name: 'registers',

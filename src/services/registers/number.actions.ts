@@ -4,9 +4,22 @@ import {type Deps, isDuplicateKeyError, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {loadNumberedDocumentPaths} from './holders.ts'
-import {deleteOutsideNumber, insertOutsideNumber, loadProvinceOutsideDocuments, loadRegisterOutsideDocuments, findOutsideNumber} from './outside.store.ts'
-import {insertRegisterNumbers, lockRegister, findRegisterNumber, findOrInsertRegisterKind, updateRegisterNumber, updateRegister} from './register.store.ts'
-import {defaultRegisterKinds, orderRegister, registerYear, formatDocumentNumber} from './register.ts'
+import {
+  deleteOutsideNumber,
+  findOutsideNumber,
+  insertOutsideNumber,
+  loadProvinceOutsideDocuments,
+  loadRegisterOutsideDocuments,
+} from './outside.store.ts'
+import {
+  findOrInsertRegisterKind,
+  findRegisterNumber,
+  insertRegisterNumbers,
+  lockRegister,
+  updateRegister,
+  updateRegisterNumber,
+} from './register.store.ts'
+import {defaultRegisterKinds, formatDocumentNumber, orderRegister, registerYear} from './register.ts'
 import type {NumberIssueMethod, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 /** The document that receives a number: a record in Mukda, or an outside document (`subject` is null). */
@@ -67,7 +80,8 @@ export async function issueFromLockedRegister(
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await findRegisterNumber(tx.db, register.id, number)
   if (known?.state === 'taken') throw await buildNumberInUseRefusal(tx, deps, known, register.year)
-  const outsideDocument = wanted.manner === 'next' ? undefined : (await loadRegisterOutsideDocuments(tx.db, register)).get(number)
+  const outsideDocument =
+    wanted.manner === 'next' ? undefined : (await loadRegisterOutsideDocuments(tx.db, register)).get(number)
   if (outsideDocument) throw await buildNumberInUseRefusal(tx, deps, outsideDocument, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
@@ -80,13 +94,23 @@ export async function issueFromLockedRegister(
   if (known) await updateRegisterNumber(tx.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
   else
     await insertRegisterNumbers(tx.db, [
-      {...buildRegisterNumberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
+      {
+        ...buildRegisterNumberRow(register, number, wanted.manner),
+        ...recorded,
+        state: 'taken',
+        reason,
+        reservedBy: null,
+      },
     ])
   if (wanted.manner !== 'reserved' && number > register.lastNumber)
     await updateRegister(tx.db, register, {lastNumber: number})
   tx.record({
     ...buildRegisterEvent('given', register),
-    after: {number: formatDocumentNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
+    after: {
+      number: formatDocumentNumber({number, year: register.year}),
+      numberManner: wanted.manner,
+      label: holder.label,
+    },
     ...(reason === null ? {} : {reason}),
   })
   return {number, year: register.year}
@@ -127,7 +151,8 @@ async function buildNumberInUseRefusal(
   const written = formatDocumentNumber({number, year})
   const {db, ability} = tx
   const shown =
-    subject === null || (await loadNumberedDocumentPaths({db, modules}, ability, [{id: '', subject, subjectId}])).size > 0
+    subject === null ||
+    (await loadNumberedDocumentPaths({db, modules}, ability, [{id: '', subject, subjectId}])).size > 0
   return shown
     ? invalidField('number', 'register.problem.usedBy', {number: written, label, day: takenOn})
     : invalidField('number', 'register.problem.used', {number: written})
@@ -154,9 +179,14 @@ export async function recordOutsideNumber(
     throw invalidField('number', 'register.problem.used', {number: formatDocumentNumber(place)})
   }
   const running = Number(place.number)
-  if ((await loadProvinceOutsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  if ((await loadProvinceOutsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId)
+    return
   // The province's own document cannot have a number that its register gave to another record.
-  const register = await lockRegister(tx.db, await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegister}), place.year)
+  const register = await lockRegister(
+    tx.db,
+    await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegister}),
+    place.year,
+  )
   const input = await findRegisterNumber(tx.db, register.id, running)
   if (input?.subject) throw await buildNumberInUseRefusal(tx, deps, input, place.year)
 }

@@ -4,14 +4,16 @@ import {invalidField} from '#lib'
 import type {Day} from '#thai'
 import {ensureRegisterKind} from './number.actions.ts'
 import {continueRegisterAfter} from './register.actions.ts'
-import {hasRegisterEntries, lockRegister, findRegisterForYear} from './register.store.ts'
+import {findRegisterForYear, hasRegisterEntries, lockRegister} from './register.store.ts'
 import {defaultRegisterKinds, registerYear} from './register.ts'
 
 /** Lists this year's default registers that have not issued a number yet. */
 export async function unusedRegisters(db: Reader, provinceId: string | null, today: Day) {
   const unused = []
   for (const kind of defaultRegisterKinds) {
-    const register = provinceId ? await findRegisterForYear(db, {provinceId, code: kind.code}, registerYear(today)) : undefined
+    const register = provinceId
+      ? await findRegisterForYear(db, {provinceId, code: kind.code}, registerYear(today))
+      : undefined
     const {lastNumber = 0, version = 0} = register ?? {}
     if (!register || !(await hasRegisterEntries(db, register.id))) unused.push({...kind, lastNumber, version})
   }

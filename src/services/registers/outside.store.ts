@@ -2,13 +2,16 @@
 // register. This is calculated when the register is read, so that a mistyped number blocks nothing once corrected.
 import type {Reader, Writer} from '#core'
 import {numberKey} from '#thai'
-import {orderRegister, isSameIssuer, formatDocumentNumber} from './register.ts'
+import {formatDocumentNumber, isSameIssuer, orderRegister} from './register.ts'
 import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
 
 type OutsideNumberKey = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
 
 /** Finds the outside document with this issuer and number, ignoring differences in how they are written. */
-export async function findOutsideNumber(db: Reader, place: OutsideNumberKey): Promise<RegisterOutsideTable | undefined> {
+export async function findOutsideNumber(
+  db: Reader,
+  place: OutsideNumberKey,
+): Promise<RegisterOutsideTable | undefined> {
   const rows = await db
     .selectFrom('registerOutside')
     .selectAll()
@@ -19,7 +22,8 @@ export async function findOutsideNumber(db: Reader, place: OutsideNumberKey): Pr
   return rows.find((row) => numberKey(formatDocumentNumber(row)) === key && isSameIssuer(row.issuer, place.issuer))
 }
 
-export const insertOutsideNumber = (db: Writer, row: RegisterOutsideTable) => db.insertInto('registerOutside').values(row)
+export const insertOutsideNumber = (db: Writer, row: RegisterOutsideTable) =>
+  db.insertInto('registerOutside').values(row)
 
 export const deleteOutsideNumber = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()

@@ -1,21 +1,28 @@
 import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
-import {buildRegisterEvent, ensureRegisterKind, type NumberInput, buildRegisterNumberRow, issueFromLockedRegister, type RegisterNumberRequest} from './number.actions.ts'
+import {
+  buildRegisterEvent,
+  buildRegisterNumberRow,
+  ensureRegisterKind,
+  issueFromLockedRegister,
+  type NumberInput,
+  type RegisterNumberRequest,
+} from './number.actions.ts'
 import {loadRegisterOutsideDocuments} from './outside.store.ts'
 import {
   findNextFreeNumbers,
+  findRegisterNumber,
   insertRegisterKind,
   insertRegisterNumbers,
   listRegisterKinds,
-  lockRegisterById,
   lockRegister,
-  findRegisterNumber,
-  updateRegisterNumber,
+  lockRegisterById,
   updateRegister,
+  updateRegisterNumber,
   visibleRegister,
 } from './register.store.ts'
-import {defaultRegisterKinds, registerYear, formatDocumentNumber} from './register.ts'
+import {defaultRegisterKinds, formatDocumentNumber, registerYear} from './register.ts'
 import type {RegisterTable} from './tables.ts'
 
 /** Creates any of a year's registers that do not exist yet. */
@@ -62,7 +69,10 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
   const known = await findRegisterNumber(tx.db, register.id, number)
   if (known?.state !== 'reserved') throw conflict('register.problem.changed')
   await updateRegisterNumber(tx.db, known, {state: 'released'})
-  tx.record({...buildRegisterEvent('released', register), after: {number: formatDocumentNumber({number, year: register.year})}})
+  tx.record({
+    ...buildRegisterEvent('released', register),
+    after: {number: formatDocumentNumber({number, year: register.year})},
+  })
 }
 
 /** Gives a number to a document that exists only outside this program. */

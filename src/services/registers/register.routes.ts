@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {forbidden, pluckIds, orNotFound} from '#lib'
+import {forbidden, orNotFound, pluckIds} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, translatorFor} from '#web'
@@ -7,9 +7,9 @@ import {correctRegisterEntry, renameRegisterKind, requireManualRegisterEntry} fr
 import {loadNumberedDocumentPaths} from './holders.ts'
 import {
   addRegisterKind,
+  canEditRegister,
   createYearRegisters,
   enterOutsideDocument,
-  canEditRegister,
   releaseNumber,
   reserveNumbers,
   setRegisterStart,
@@ -79,7 +79,11 @@ function numberRoutes(router: Routes, deps: Deps): void {
     above: ({id, title}, t) => [listCrumb(t), {label: title, href: registerPath(id)}],
   })
   const lead = ({lastNumber}: RegisterRow) => ({next: lastNumber + 1})
-  const adding = (segment: string) => ({path: `${registerRoutePath}/${segment}/new`, postTo: `${registerRoutePath}/${segment}`, lead})
+  const adding = (segment: string) => ({
+    path: `${registerRoutePath}/${segment}/new`,
+    postTo: `${registerRoutePath}/${segment}`,
+    lead,
+  })
   const entry = {
     label: field.text(200, {label: 'register.label', help: 'register.labelHelp'}),
     takenOn: field.actDay({label: 'register.takenOn'}),

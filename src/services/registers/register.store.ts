@@ -17,7 +17,11 @@ const withKind = (db: Reader) =>
  * Returns the next `count` unused numbers. Entries above `lastNumber` exist only if a starting number that was too high
  * has been corrected.
  */
-export async function findNextFreeNumbers(db: Reader, {id, lastNumber}: RegisterTable, count: number): Promise<number[]> {
+export async function findNextFreeNumbers(
+  db: Reader,
+  {id, lastNumber}: RegisterTable,
+  count: number,
+): Promise<number[]> {
   const rows = await db
     .selectFrom('registerNumber')
     .select('number')
@@ -111,7 +115,11 @@ export const updateRegisterKind = (db: Writer, row: RegisterKindTable, changes: 
 export const updateRegister = (db: Writer, row: RegisterTable, changes: Partial<RegisterTable>) =>
   updateRow(db, 'register', row, {begunAfter: row.begunAfter, ...changes})
 
-export const findRegisterNumber = (db: Reader, registerId: string, number: number): Promise<RegisterNumberTable | undefined> =>
+export const findRegisterNumber = (
+  db: Reader,
+  registerId: string,
+  number: number,
+): Promise<RegisterNumberTable | undefined> =>
   db
     .selectFrom('registerNumber')
     .selectAll()

@@ -2,7 +2,7 @@
 // that record.
 import {canSome, type Reader, visible} from '#core'
 import {createIndexedSource} from '#services/search'
-import {registerPath, formatDocumentNumber} from './register.ts'
+import {formatDocumentNumber, registerPath} from './register.ts'
 
 const numbers = createIndexedSource({
   kind: 'letters',

@@ -70,4 +70,10 @@ export type RegisterNumberTable = NumberAssignment & {
 }
 
 /** A number of another office's register, as written on its document. */
-export type RegisterOutsideTable = NumberAssignment & {id: string; unitId: string; issuer: string; year: number; number: string}
+export type RegisterOutsideTable = NumberAssignment & {
+  id: string
+  unitId: string
+  issuer: string
+  year: number
+  number: string
+}

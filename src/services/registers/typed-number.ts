@@ -3,10 +3,10 @@
 import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {type NumberedDocument, recordOutsideNumber, type RegisterKey} from './number.actions.ts'
+import {type NumberedDocument, type RegisterKey, recordOutsideNumber} from './number.actions.ts'
 import {loadRegisterOutsideDocuments} from './outside.store.ts'
-import {hasRegisterEntries, findRegisterNumber, provinceName, findRegisterForYear} from './register.store.ts'
-import {parseDocumentNumber, registerYear, formatDocumentNumber} from './register.ts'
+import {findRegisterForYear, findRegisterNumber, hasRegisterEntries, provinceName} from './register.store.ts'
+import {formatDocumentNumber, parseDocumentNumber, registerYear} from './register.ts'
 
 /**
  * A manually entered document number and date. `cited` means that the document was issued outside Mukda, so the
@@ -29,27 +29,41 @@ const maxUsualGap = 500
  * Returns a confirmation question if a number is far above the register's last number, because numbering would continue
  * from there.
  */
-export async function numberGapQuestions(db: Reader, registerKey: RegisterKey, number: number, on: Day): Promise<Message[]> {
+export async function numberGapQuestions(
+  db: Reader,
+  registerKey: RegisterKey,
+  number: number,
+  on: Day,
+): Promise<Message[]> {
   const last = (await findRegisterForYear(db, registerKey, registerYear(on)))?.lastNumber ?? 0
   return number > last + maxUsualGap ? [{key: 'register.farAhead', values: {number, last}}] : []
 }
 
 /** Returns a problem if another document has the number. The message does not name that document. */
-export async function validateTypedNumber(db: Reader, registerKey: RegisterKey, typed: TypedNumber): Promise<Message | null> {
+export async function validateTypedNumber(
+  db: Reader,
+  registerKey: RegisterKey,
+  typed: TypedNumber,
+): Promise<Message | null> {
   const running = runningNumber(typed)
   const register = running && (await findRegisterForYear(db, registerKey, running.year))
   if (!running || !register) return null
   const next = register.lastNumber + 1
   const values = {number: formatDocumentNumber(running), next: formatDocumentNumber({number: next, year: running.year})}
   const entry = await findRegisterNumber(db, register.id, running.number)
-  const holder = entry?.state === 'taken' ? entry : (await loadRegisterOutsideDocuments(db, register)).get(running.number)
+  const holder =
+    entry?.state === 'taken' ? entry : (await loadRegisterOutsideDocuments(db, register)).get(running.number)
   const isSameDocument = typed.cited && !entry?.subject && holder?.takenOn === typed.on
   if (!holder || isSameDocument) return null
   return {key: typed.cited ? 'register.problem.givenCited' : 'register.problem.givenTyped', values}
 }
 
 /** Returns a confirmation question if an entered number is far above the last number of a register that is in use. */
-export async function typedNumberQuestions(db: Reader, registerKey: RegisterKey, typed: TypedNumber): Promise<Message[]> {
+export async function typedNumberQuestions(
+  db: Reader,
+  registerKey: RegisterKey,
+  typed: TypedNumber,
+): Promise<Message[]> {
   const running = runningNumber(typed)
   const register = running && (await findRegisterForYear(db, registerKey, running.year))
   if (!running || !register || running.number <= register.lastNumber + maxUsualGap) return []

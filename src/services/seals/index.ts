@@ -1,7 +1,7 @@
 // Creates and distributes seals (signed checkpoints) of the audit trail, and verifies the trail against them.
 import type {Deps, Module} from '#core'
 import {startPeriodicSealing} from './seal.actions.ts'
-import {verifyAndMailSeal, runTrailVerification} from './seal.jobs.ts'
+import {runTrailVerification, verifyAndMailSeal} from './seal.jobs.ts'
 import {readableSealSubjectIds, sealRecipients, sealsPath, verifyTrailJob} from './seal.store.ts'
 
 declare module '#core' {
@@ -13,7 +13,7 @@ declare module '#core' {
 }
 
 export {leafText} from './leaves.ts'
-export {retireSigningKeys, getCoveringSealLine, sealTrail} from './seal.actions.ts'
+export {getCoveringSealLine, retireSigningKeys, sealTrail} from './seal.actions.ts'
 export {maxSealTextLength, parseSealReference, sealText} from './seal.ts'
 export {isKnownSeal, type TrailVerification, verifyTrail} from './verify.ts'
 

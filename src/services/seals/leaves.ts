@@ -1,7 +1,7 @@
 // The leaves of a seal's Merkle tree: each event's id and a digest that reveals nothing about the event.
 import {hash} from 'node:crypto'
-import {type Database, serialiseEvent, eventMac} from '#core'
-import {type Keys, unsealBytes, readJson, sealBytes} from '#lib'
+import {type Database, eventMac, serialiseEvent} from '#core'
+import {type Keys, readJson, sealBytes, unsealBytes} from '#lib'
 import {merkleRoot} from './merkle.ts'
 
 export type StoredEvent = Database['event']
@@ -55,7 +55,10 @@ export type SealedEventDifference = {event: string; problem: 'altered' | 'remove
  * Compares the current leaves with the sealed digests. An event counts as reordered if its digest was sealed under
  * another id, which no longer has that digest.
  */
-export function compareSealedLeaves(sealed: ReadonlyMap<string, string>, leaves: readonly SealLeaf[]): SealedEventDifference[] {
+export function compareSealedLeaves(
+  sealed: ReadonlyMap<string, string>,
+  leaves: readonly SealLeaf[],
+): SealedEventDifference[] {
   const present = new Map(leaves.map(({id, digest}) => [id, truncateDigest(digest)]))
   const displaced = new Set([...sealed].flatMap(([id, digest]) => (present.get(id) === digest ? [] : digest)))
   const found: SealedEventDifference[] = []

@@ -1,22 +1,22 @@
 // Creates seals of the audit trail, outside the transactions that write events, so that no writer waits for a seal.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Deps, isRestoring, type Tx, retryOnLockConflict} from '#core'
+import {type Deps, isRestoring, retryOnLockConflict, type Tx} from '#core'
 import {hasClockLeapt, pluckIds, requireTrustedClock} from '#lib'
-import {encryptLeaves, hasValidEventMac, buildSealLeaf, calculateLeavesRoot, type StoredEvent} from './leaves.ts'
+import {buildSealLeaf, calculateLeavesRoot, encryptLeaves, hasValidEventMac, type StoredEvent} from './leaves.ts'
 import {
-  sealBatchSize,
   eventsBetween,
   eventsWithIds,
   firstSealAfter,
   insertSeal,
   keyRetiredEventType,
-  newestSeal,
-  sealByNumber,
   loadLateSealedIds,
+  newestSeal,
+  sealBatchSize,
+  sealByNumber,
   signingKeys,
 } from './seal.store.ts'
-import {noPreviousSealHash, deriveSealPublicKey, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
+import {deriveSealPublicKey, noPreviousSealHash, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
 import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
@@ -110,7 +110,8 @@ export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<s
  */
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
   for (const {publicKey} of await signingKeys(tx.db))
-    if (publicKey !== deriveSealPublicKey(keys)) tx.record({type: keyRetiredEventType, subject: 'Seal', subjectId: publicKey})
+    if (publicKey !== deriveSealPublicKey(keys))
+      tx.record({type: keyRetiredEventType, subject: 'Seal', subjectId: publicKey})
 }
 
 const sealIntervalMs = 10 * 60_000

@@ -16,7 +16,10 @@ export type TrailVerificationSummary = {events: number; problems: number; differ
 const maxRecordedProblems = 50
 
 /** Verifies the trail and records the result as an event. Returns null if the job is aborted, as at shutdown. */
-async function verifyAndRecord(deps: Deps, {caller, progress, signal}: JobRun): Promise<TrailVerificationSummary | null> {
+async function verifyAndRecord(
+  deps: Deps,
+  {caller, progress, signal}: JobRun,
+): Promise<TrailVerificationSummary | null> {
   const total = (await newestSeal(deps.db))?.events || 1
   try {
     const {events, problems, late} = await verifyTrail(deps, {
@@ -28,7 +31,9 @@ async function verifyAndRecord(deps: Deps, {caller, progress, signal}: JobRun): 
     await sealLateEvents(deps, late)
     const differences = problems.slice(0, maxRecordedProblems).map(({problem, event}) => `${problem} ${event}`)
     const after = {events, problems: problems.length, differences}
-    await transact(deps, caller, async (tx) => tx.record({type: 'trail.seal.verified', ...trailVerificationSubject, after}))
+    await transact(deps, caller, async (tx) =>
+      tx.record({type: 'trail.seal.verified', ...trailVerificationSubject, after}),
+    )
     return after
   } catch (error) {
     if (signal.aborted) return null

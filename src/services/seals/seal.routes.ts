@@ -1,12 +1,19 @@
-import {canSome, type Deps, loadRecordEvents, isDuplicateKeyError, type ReasonOnlyInput, translator} from '#core'
+import {canSome, type Deps, isDuplicateKeyError, loadRecordEvents, type ReasonOnlyInput, translator} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {mailAddressField, isMailEnabled, queueMail} from '#services/mail'
+import {isMailEnabled, mailAddressField, queueMail} from '#services/mail'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
 import {type TrailVerificationSummary, trailVerificationMessage} from './seal.jobs.ts'
-import {listSealRecipients, newestSeal, sealRecipients, sealsPath, trailVerificationSubject, verifyTrailJob} from './seal.store.ts'
+import {
+  listSealRecipients,
+  newestSeal,
+  sealRecipients,
+  sealsPath,
+  trailVerificationSubject,
+  verifyTrailJob,
+} from './seal.store.ts'
 import {maxSealTextLength, parseSealReference, sealFileName, sealLine, sealText} from './seal.ts'
 import {isKnownSeal} from './verify.ts'
 
@@ -21,7 +28,12 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   const {ability} = requireReader(ctx)
   const t = translatorFor(ctx)
   const seal = await newestSeal(deps.db)
-  const [last] = await loadRecordEvents(deps.db, trailVerificationSubject.subject, trailVerificationSubject.subjectId, 1)
+  const [last] = await loadRecordEvents(
+    deps.db,
+    trailVerificationSubject.subject,
+    trailVerificationSubject.subjectId,
+    1,
+  )
   const verified = last?.payload?.after as TrailVerificationSummary | undefined
   const mayName = canSome(ability, 'edit', 'SealRecipient')
   return {
@@ -86,7 +98,10 @@ export function sealRoutes(router: Routes, deps: Deps): void {
       return (await isKnownSeal(deps.db, reference)) ? [] : [problemAt('seal', 'seal.problem.unknown')]
     },
     async handle({actor: {accountId}}, {seal}) {
-      return {seal, job: await scheduleJob(deps.db, {kind: verifyTrailJob, accountId, slot: `verify trail ${accountId}`})}
+      return {
+        seal,
+        job: await scheduleJob(deps.db, {kind: verifyTrailJob, accountId, slot: `verify trail ${accountId}`}),
+      }
     },
     redirect: ({job}) => `/jobs/${job}`,
     flash: ({seal}) => (seal ? 'seal.form.verify.said' : null),

@@ -25,7 +25,12 @@ export const sealRecipients = entity('sealRecipient', {
   subject: 'SealRecipient',
   event: 'trail.recipient',
   name: 'name',
-  page: {label: 'seal.recipient', messages: 'seal', href: () => sealsPath, readable: readableSealSubjectIds('SealRecipient')},
+  page: {
+    label: 'seal.recipient',
+    messages: 'seal',
+    href: () => sealsPath,
+    readable: readableSealSubjectIds('SealRecipient'),
+  },
 })
 
 export const listSealRecipients = (db: Reader) => db.selectFrom('sealRecipient').selectAll().orderBy('id').execute()
@@ -109,4 +114,5 @@ export const eventsWithIds = async (db: Reader, ids: string[]) =>
 
 export const signingKeys = (db: Reader) => db.selectFrom('trailSeal').select('publicKey').distinct().execute()
 
-export const listKeyRetirementEvents = (db: Reader) => db.selectFrom('event').selectAll().where('type', '=', keyRetiredEventType).execute()
+export const listKeyRetirementEvents = (db: Reader) =>
+  db.selectFrom('event').selectAll().where('type', '=', keyRetiredEventType).execute()

@@ -1,6 +1,6 @@
 // A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/reference/seals.md describes.
 import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
-import {blindIndex, createObjectCache, type Keys, derivePurposeKey} from '#lib'
+import {blindIndex, createObjectCache, derivePurposeKey, type Keys} from '#lib'
 import {arabicDigits} from '#thai'
 
 export type Seal = {
@@ -71,7 +71,11 @@ const cachedKey = createObjectCache<Keys, KeyObject>(1)
 
 const deriveSealPrivateKey = (keys: Keys): KeyObject =>
   cachedKey(keys, '', () =>
-    createPrivateKey({key: Buffer.concat([pkcs8Head, derivePurposeKey(keys, 'trail seal')]), format: 'der', type: 'pkcs8'}),
+    createPrivateKey({
+      key: Buffer.concat([pkcs8Head, derivePurposeKey(keys, 'trail seal')]),
+      format: 'der',
+      type: 'pkcs8',
+    }),
   )
 
 export const deriveSealPublicKey = (keys: Keys): string => deriveSealPrivateKey(keys).export({format: 'jwk'}).x ?? ''

@@ -4,7 +4,7 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import {type Deps, hashPayload, isMissingTableError, type Reader, recordKinds} from '#core'
 import {idPattern} from '#lib'
 import type {SealedEventDifference} from './leaves.ts'
-import {verificationBatchSize, findDisposedEventIds, unloggedRows, type VerifiedEvent} from './verify.store.ts'
+import {findDisposedEventIds, unloggedRows, type VerifiedEvent, verificationBatchSize} from './verify.store.ts'
 
 /** The types of problem that verification can find. Their labels are the messages `trail.problem.<problem>`. */
 export type TrailProblem =
@@ -59,7 +59,16 @@ export async function verifyEvents(
   }
 }
 
-function findEventProblems({id, at, payloadHash, salt, body, actingFor, address, requestId}: VerifiedEvent): TrailProblem[] {
+function findEventProblems({
+  id,
+  at,
+  payloadHash,
+  salt,
+  body,
+  actingFor,
+  address,
+  requestId,
+}: VerifiedEvent): TrailProblem[] {
   const problems: TrailProblem[] = []
   // The digest and the MAC encode null as `\x01`, so they would not detect a null replaced by that value.
   if (actingFor === '\x01' || address === '\x01' || requestId === '\x01') problems.push('altered')

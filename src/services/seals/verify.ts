@@ -3,21 +3,37 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, pendingMigrations, type Reader} from '#core'
-import {decryptLeaves, compareSealedLeaves, hasValidEventMac, type SealLeaf, buildSealLeaf, calculateLeavesRoot, type StoredEvent} from './leaves.ts'
+import {
+  buildSealLeaf,
+  calculateLeavesRoot,
+  compareSealedLeaves,
+  decryptLeaves,
+  hasValidEventMac,
+  type SealLeaf,
+  type StoredEvent,
+} from './leaves.ts'
 import {
   eventsWithIds,
-  parseLateEventIds,
   leavesOfSeal,
-  newestSeal,
   listKeyRetirementEvents,
-  sealByNumber,
   loadLateSealedIds,
+  newestSeal,
+  parseLateEventIds,
+  sealByNumber,
   sealsUpTo,
 } from './seal.store.ts'
-import {hasValidSealSignature, noPreviousSealHash, deriveSealPublicKey, type Seal, type SealReference, sealHash, sealMac} from './seal.ts'
+import {
+  deriveSealPublicKey,
+  hasValidSealSignature,
+  noPreviousSealHash,
+  type Seal,
+  type SealReference,
+  sealHash,
+  sealMac,
+} from './seal.ts'
 import type {SealRow} from './tables.ts'
-import {verificationBatchSize, listEventsBeforeEmptyId, loadNextEventBatch} from './verify.store.ts'
-import {type TrailVerificationIssue, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
+import {listEventsBeforeEmptyId, loadNextEventBatch, verificationBatchSize} from './verify.store.ts'
+import {type TrailProblem, type TrailVerificationIssue, unloggedRecords, verifyEvents} from './verify-events.ts'
 
 export type TrailVerification = {
   events: number
@@ -109,7 +125,8 @@ export async function verifyTrail(
     const leaves = await verifySeal(walk, seal, events)
     // Check `lastEventId`, which is not signed. If it were moved forward, no new events would be sealed.
     const end = (seal.lateIds === null && leaves.at(-1)?.id) || after
-    if (found.problems.length === known && seal.lastEventId !== end) report(walk, [buildSealIssue(seal, 'seal-differs')])
+    if (found.problems.length === known && seal.lastEventId !== end)
+      report(walk, [buildSealIssue(seal, 'seal-differs')])
     if (against && seal.number > against.number) found.sealedLate.push(...parseLateEventIds(seal))
     await onSeal?.(seal, leaves)
     previous = sealHash(seal)
@@ -133,7 +150,11 @@ async function trustedKeys({db, keys}: VerifyDeps): Promise<string[]> {
 }
 
 /** Yields a range of the trail in batches, and reports the problems that can be found in each event without a seal. */
-async function* readAndCheckEvents(walk: VerificationState, from: string, last?: string): AsyncGenerator<StoredEvent[]> {
+async function* readAndCheckEvents(
+  walk: VerificationState,
+  from: string,
+  last?: string,
+): AsyncGenerator<StoredEvent[]> {
   const {db, found} = walk
   for (let after: string | undefined = from; after !== undefined; ) {
     const events = await loadNextEventBatch(db, after, last)
@@ -168,7 +189,11 @@ async function verifySeal(walk: VerificationState, seal: SealRow, events: Stored
   return leaves
 }
 
-async function reportSealDifferences(walk: VerificationState, seal: SealRow, events: StoredEvent[]): Promise<SealLeaf[]> {
+async function reportSealDifferences(
+  walk: VerificationState,
+  seal: SealRow,
+  events: StoredEvent[],
+): Promise<SealLeaf[]> {
   const {db, keys, found} = walk
   const sealed = decryptLeaves(keys, seal.number, await leavesOfSeal(db, seal.number))
   const leaves: SealLeaf[] = []
@@ -180,11 +205,16 @@ async function reportSealDifferences(walk: VerificationState, seal: SealRow, eve
   // If the stored leaves cannot be decrypted, the MACs still show which events were altered.
   const forged = findForgedEvents(walk, events, sealed ? walk.macsFrom : '')
   report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
-  if (named.length === 0 && calculateLeavesRoot(leaves) !== seal.root) report(walk, [buildSealIssue(seal, 'seal-differs')])
+  if (named.length === 0 && calculateLeavesRoot(leaves) !== seal.root)
+    report(walk, [buildSealIssue(seal, 'seal-differs')])
   return leaves
 }
 
-function findForgedEvents(walk: VerificationState, events: readonly StoredEvent[], from = walk.macsFrom): TrailVerificationIssue[] {
+function findForgedEvents(
+  walk: VerificationState,
+  events: readonly StoredEvent[],
+  from = walk.macsFrom,
+): TrailVerificationIssue[] {
   if (from === null) return []
   const hadNoOtherKeys = walk.trustedKeys.length === 1
   const forged: TrailVerificationIssue[] = []

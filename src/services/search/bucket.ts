@@ -88,7 +88,11 @@ const sizes = [16, 64, 256, 1024]
  */
 export function* candidateBucketBatches(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0
-  for (const buckets of intersectBucketLists(words, firstBucketOf(to), firstBucketOf(from ?? '0001-01-01') + bucketsPerDay))
+  for (const buckets of intersectBucketLists(
+    words,
+    firstBucketOf(to),
+    firstBucketOf(from ?? '0001-01-01') + bucketsPerDay,
+  ))
     for (let at = 0; at < buckets.length; lot++) {
       const most = sizes[lot] ?? 1024
       let end = Math.min(buckets.length, at + most)

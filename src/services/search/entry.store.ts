@@ -4,9 +4,9 @@
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  createBucketIndex,
   cachedQuery,
   changeMany,
+  createBucketIndex,
   inBatches,
   lockRow,
   overwriteMany,
@@ -17,8 +17,8 @@ import {
 } from '#core'
 import {createObjectCache} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
-import {calculateSearchBucket, undatedEntryDay, unindexedBucket, candidateBucketBatches} from './bucket.ts'
-import {selectLookupWords, parseSearchCursor} from './search.ts'
+import {calculateSearchBucket, candidateBucketBatches, undatedEntryDay, unindexedBucket} from './bucket.ts'
+import {parseSearchCursor, selectLookupWords} from './search.ts'
 import type {SearchHit, SearchIndex, SearchKind, SearchRequest, SearchSource} from './source.ts'
 
 declare module '#core' {
@@ -82,7 +82,13 @@ export function createIndexedSource<R extends {id: string}>(about: IndexedSource
     index: createSourceIndex(about, buckets),
     async find(db, ability, question) {
       const {words, number, limit, lang} = question
-      const params = {...parseSearchCursor(question), from: question.from ?? '', number, limit, ...toNumberedParameters('word', words)}
+      const params = {
+        ...parseSearchCursor(question),
+        from: question.from ?? '',
+        number,
+        limit,
+        ...toNumberedParameters('word', words),
+      }
       const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...params, ...toNumberedParameters('shelf', lot)})
       // Unindexed entries are read first, so that an entry moved to its bucket in the meantime is seen twice rather
@@ -125,7 +131,12 @@ function toNumberedParameters(name: string, all: Iterable<string | number>): Val
   return values
 }
 
-function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: IndexedSourceDefinition<R>, ability: Ability, values: Values) {
+function entriesQuery<R>(
+  db: Reader,
+  {part, table, rows, key, readable}: IndexedSourceDefinition<R>,
+  ability: Ability,
+  values: Values,
+) {
   const all = (name: string) => Object.entries(values).flatMap(([each, is]) => (each.startsWith(name) ? [is] : []))
   const columns = ['searchEntry.searchText', ...(key ? [key] : [])]
   const has = (word: unknown) =>
@@ -158,7 +169,10 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .limit(limit)
 }
 
-function createSourceIndex<R extends {id: string}>(about: IndexedSourceDefinition<R>, buckets: ReturnType<typeof createBucketIndex>): SearchIndex {
+function createSourceIndex<R extends {id: string}>(
+  about: IndexedSourceDefinition<R>,
+  buckets: ReturnType<typeof createBucketIndex>,
+): SearchIndex {
   const {part, table, rows, key, writtenAt} = about
   const id = `${table}.id`
   // Search keys contain no spaces, so joining with a space prevents a match across two fields.
@@ -219,7 +233,11 @@ function createSourceIndex<R extends {id: string}>(about: IndexedSourceDefinitio
       return found.at(-1)?.id ?? null
     },
     async shelve(db) {
-      const waiting = db.selectFrom('searchEntry').selectAll().where('part', '=', part).where('shelf', '=', unindexedBucket)
+      const waiting = db
+        .selectFrom('searchEntry')
+        .selectAll()
+        .where('part', '=', part)
+        .where('shelf', '=', unindexedBucket)
       const entries = await lockRow(db, waiting.limit(bucketingBatchSize)).execute()
       const keys = new Map<string, string>()
       if (key)

@@ -6,7 +6,7 @@ import {updateSearchIndex} from './sources.ts'
 
 export {createIndexedSource} from './entry.store.ts'
 export type {SearchPage} from './pages.ts'
-export {selectLookupWords, parseSearchCursor} from './search.ts'
+export {parseSearchCursor, selectLookupWords} from './search.ts'
 export type {SearchRequest, SearchSource} from './source.ts'
 
 const createIndexListeners = (modules: Module[]): Listener[] =>

@@ -1,9 +1,18 @@
 // Searches the pages and forms that the user may open, and the help tasks.
-import {type Ability, type Actor, type Caller, type Deps, langs, listEnabledModules, type Translate, translator} from '#core'
+import {
+  type Ability,
+  type Actor,
+  type Caller,
+  type Deps,
+  langs,
+  listEnabledModules,
+  type Translate,
+  translator,
+} from '#core'
 import {createObjectCache} from '#lib'
 import {searchHelpTaskPaths, searchHelpTasks} from '#services/help'
 import {type Lang, searchText, splitWords} from '#thai'
-import {listNavEntries, findNavEntry} from '#web'
+import {findNavEntry, listNavEntries} from '#web'
 import type {QueryVariant} from './query.ts'
 
 /** A page or form that the search offers although it has no entry in the navigation. */

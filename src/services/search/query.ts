@@ -13,7 +13,10 @@ export type QueryVariant = {words: string[]; spaced: string[]}
  * A record matches if it has all words of one of the `readings`; the first is the query as typed.
  * `named`: the kind and number in a query such as 'คำสั่งที่ 12/2570'.
  */
-export type ParsedQuery = {readings: [QueryVariant, ...QueryVariant[]]; named: {kind: SearchKind; number: string} | null}
+export type ParsedQuery = {
+  readings: [QueryVariant, ...QueryVariant[]]
+  named: {kind: SearchKind; number: string} | null
+}
 
 /** Matches a quoted phrase. A single quote counts only at the edge of a word, because it is also an apostrophe. */
 const quoted = /["“”„«]([^"“”„«»]*)["“”»]|(?<!\S)['‘]([^'‘’]*)['’](?!\S)/g
@@ -92,7 +95,10 @@ export function parseSearchQuery(query: string, shortForms: AbbreviationMap = ne
   const [, marked, unmarked, number = ''] = [...rest.matchAll(numberLabel)][0] ?? []
   const kind = nouns.get(marked ?? unmarked ?? '')
   return {
-    readings: [buildQueryVariant([...phrases, ...typed]), ...others.map((texts) => buildQueryVariant([...phrases, ...texts]))],
+    readings: [
+      buildQueryVariant([...phrases, ...typed]),
+      ...others.map((texts) => buildQueryVariant([...phrases, ...texts])),
+    ],
     named: kind ? {kind, number: alternativeSpelling(number)} : null,
   }
 }

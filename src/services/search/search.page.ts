@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type FieldDefinition, formModel, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, type FieldDefinition, formModel, pageHead, withQuery} from '#web'
 import type {PageHit} from './pages.ts'
 import type {QueryVariant} from './query.ts'
 import {buildHitExcerpt, maxSearchQueryLength, type SearchQuery, searchPath} from './search.ts'
@@ -18,7 +18,8 @@ export type SearchResults = {
 
 type SearchInput = Record<string, string>
 
-const resultsPath = ({q, from, to}: SearchInput, more: SearchInput = {}) => withQuery(searchPath, {q, from, to, ...more})
+const resultsPath = ({q, from, to}: SearchInput, more: SearchInput = {}) =>
+  withQuery(searchPath, {q, from, to, ...more})
 
 const maxSuggestedRecords = 8
 const maxSuggestedPages = 3
@@ -27,7 +28,11 @@ const maxSuggestedPages = 3
  * Builds the suggestions shown while typing, with pages first and help last. Every record type gets one hit before any
  * type gets a second.
  */
-export function buildSearchSuggestions({pages, help, groups, similar}: SearchResults, typed: SearchInput, t: Translate) {
+export function buildSearchSuggestions(
+  {pages, help, groups, similar}: SearchResults,
+  typed: SearchInput,
+  t: Translate,
+) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )

@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {invalid, refusalHttpStatus} from '#lib'
 import {type Ctx, parseQueryParams, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
-import {findPages, findHelpHits} from './pages.ts'
+import {findHelpHits, findPages} from './pages.ts'
 import {parseSearchQuery} from './query.ts'
-import {type SearchResults, searchPage, buildSearchSuggestions} from './search.page.ts'
+import {buildSearchSuggestions, type SearchResults, searchPage} from './search.page.ts'
 import {isQueryLongEnough, type SearchQuery, searchForm, searchPath} from './search.ts'
 import {type SearchKind, searchKinds, undatedSearchKinds} from './source.ts'
-import {findSearchHits, loadAbbreviations, findSimilarHits, loadSearchSources} from './sources.ts'
+import {findSearchHits, findSimilarHits, loadAbbreviations, loadSearchSources} from './sources.ts'
 
 const hitLimits = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
@@ -21,7 +21,9 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const read = searchForm.safeParse({...typed})
   const sources = await loadSearchSources(deps)
-  const offered = searchKinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))
+  const offered = searchKinds.filter((kind) =>
+    sources.some((source) => source.kind === kind && source.may(caller.ability)),
+  )
   // Suggestions use the search page's own URL, so that a user whose session has expired returns to the results after
   // signing in.
   ctx.vary('HX-Request')
@@ -45,14 +47,22 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Searches records, pages and help. Returns null if the query is too short. */
-async function runSearch(ctx: Ctx, deps: Deps, offered: SearchKind[], params: SearchQuery, maxHits: number): Promise<SearchResults | null> {
+async function runSearch(
+  ctx: Ctx,
+  deps: Deps,
+  offered: SearchKind[],
+  params: SearchQuery,
+  maxHits: number,
+): Promise<SearchResults | null> {
   const {q, kind: only, from, to} = params
   const {caller, lang} = ctx.state
   const shortForms = await loadAbbreviations(deps, caller.ability)
   const {readings, named} = parseSearchQuery(q ?? '', shortForms)
   if (!isQueryLongEnough(readings[0].words)) return null
   const limits = {from, to, after: only && params.after, limit: maxHits + 1, lang}
-  const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undatedSearchKinds.includes(kind)))
+  const wanted = offered.filter(
+    (kind) => (only ?? kind) === kind && !((from ?? to) && undatedSearchKinds.includes(kind)),
+  )
   const groups = await Promise.all(
     wanted.map(async (kind) => {
       const number = kind === named?.kind ? named.number : ''
@@ -67,7 +77,12 @@ async function runSearch(ctx: Ctx, deps: Deps, offered: SearchKind[], params: Se
     limits.after || hasAbbreviation ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))
   return {
     asked: params,
-    similar: await findSimilarHits(deps, caller.ability, notFound, {...readings[0], ...limits, limit: maxHits, number: ''}),
+    similar: await findSimilarHits(deps, caller.ability, notFound, {
+      ...readings[0],
+      ...limits,
+      limit: maxHits,
+      number: '',
+    }),
     readings,
     pages: only || from || to ? [] : await findPages(deps, caller, readings, translatorFor(ctx)),
     help: only || from || to ? [] : findHelpHits(caller, readings, lang),

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
 import {optionalChoice, optionalText, optionalThaiDate, problemAt, withCrossChecks} from '#web/fields'
 import {parseSearchQuery, type QueryVariant} from './query.ts'
-import {type SearchHit, searchKinds, type SearchRequest} from './source.ts'
+import {type SearchHit, type SearchRequest, searchKinds} from './source.ts'
 
 export const searchPath = '/search'
 export const maxSearchQueryLength = 200
@@ -50,7 +50,10 @@ const excerptContextLength = 40
 const escaped = (letter: string) => letter.replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
 
 /** Returns an excerpt around the first search word that the hit's title and subtitle do not contain. */
-export function buildHitExcerpt({title, under, texts = []}: SearchHit, readings: readonly QueryVariant[]): string | null {
+export function buildHitExcerpt(
+  {title, under, texts = []}: SearchHit,
+  readings: readonly QueryVariant[],
+): string | null {
   const shown = searchText(title, under ?? '')
   const all = shown + searchText(...texts.map((text) => text ?? ''))
   const matching = readings.find(({words}) => words.every((each) => all.includes(each))) ?? readings[0]

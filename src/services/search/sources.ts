@@ -11,7 +11,12 @@ export const loadSearchSources = ({modules}: Pick<Deps, 'modules'>): Promise<Sea
   cache(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
 
 /** Returns the first hits of one record type that match any of the search requests. */
-export async function findSearchHits(deps: Deps, ability: Ability, kind: SearchKind, requests: SearchRequest[]): Promise<SearchHit[]> {
+export async function findSearchHits(
+  deps: Deps,
+  ability: Ability,
+  kind: SearchKind,
+  requests: SearchRequest[],
+): Promise<SearchHit[]> {
   const sources = (await loadSearchSources(deps)).filter((source) => source.kind === kind && source.may(ability))
   const lists = await Promise.all(
     requests.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each, deps))),
@@ -23,7 +28,12 @@ export async function findSearchHits(deps: Deps, ability: Ability, kind: SearchK
 }
 
 /** Finds records of the given types whose names almost match the query. */
-export async function findSimilarHits(deps: Deps, ability: Ability, among: SearchKind[], request: SearchRequest): Promise<SearchHit[]> {
+export async function findSimilarHits(
+  deps: Deps,
+  ability: Ability,
+  among: SearchKind[],
+  request: SearchRequest,
+): Promise<SearchHit[]> {
   const sources = (await loadSearchSources(deps)).filter((source) => among.includes(source.kind) && source.may(ability))
   return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, request) ?? []))).flat()
 }

@@ -2,7 +2,13 @@ import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
 import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
-import {insertHolidayChanges, insertHolidayYear, listHolidayChanges, listYearHolidays, officeHolidays} from './holiday.store.ts'
+import {
+  insertHolidayChanges,
+  insertHolidayYear,
+  listHolidayChanges,
+  listYearHolidays,
+  officeHolidays,
+} from './holiday.store.ts'
 import {type HolidayEntry, holidayEntries, parseHolidayYear} from './holiday.ts'
 import {buildSetByColumns} from './setting.actions.ts'
 import {holidayAlert} from './setting.alert.ts'

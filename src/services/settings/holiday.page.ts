@@ -53,7 +53,9 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
       warning &&
       callout('attention', t(`setting.holiday.${warning}.title`, {year}), t(`setting.holiday.${warning}.text`)),
     can: {change: may},
-    more: may ? [{label: t('setting.holiday.addYear'), href: `${holidaysPath}/years/new?year=${year}`, icon: 'calendar'}] : [],
+    more: may
+      ? [{label: t('setting.holiday.addYear'), href: `${holidaysPath}/years/new?year=${year}`, icon: 'calendar'}]
+      : [],
     items: lines.map((row) => buildHolidayRow(row, t, lang)),
     next: null,
     total: lines.length,

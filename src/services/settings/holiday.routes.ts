@@ -5,8 +5,8 @@ import {buddhistOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayChangeFields, newHolidayFields, newYearFields} from './holiday.fields.ts'
-import {holidayFormPage, holidayPage, holidaysPage, formatHolidayYear} from './holiday.page.ts'
-import {listHolidayChanges, listYearHolidays, holidayYears} from './holiday.store.ts'
+import {formatHolidayYear, holidayFormPage, holidayPage, holidaysPage} from './holiday.page.ts'
+import {holidayYears, listHolidayChanges, listYearHolidays} from './holiday.store.ts'
 import {buddhistYearSchema} from './holiday.ts'
 
 const holidaysPath = '/settings/holidays'
@@ -35,7 +35,8 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
       return {year, days: formatHolidayYear(await listYearHolidays(deps.db, year - buddhistOffset))}
     },
     view: 'settings/holiday/form',
-    model: (_, shown, ctx) => holidayFormPage('setting.holiday.addYear', `${holidaysPath}/years`, shown, translatorFor(ctx)),
+    model: (_, shown, ctx) =>
+      holidayFormPage('setting.holiday.addYear', `${holidaysPath}/years`, shown, translatorFor(ctx)),
     run: async (tx, _, input) => ({year: input.year, count: await addHolidayYear(tx, input)}),
     redirect: ({year}) => `${holidaysPath}?year=${year}`,
     flash: (values) => ({key: 'setting.holiday.yearAdded', values}),

@@ -1,7 +1,7 @@
 // The office's changes to the holidays, and the calendar with which deadlines are counted.
 import {sql} from 'kysely'
 import {cached, cachedQuery, type Reader, type Writer} from '#core'
-import {type Calendar, buildHolidayCalendar, type Day, shippedHolidays, shippedHolidayYears, yearOf} from '#thai'
+import {buildHolidayCalendar, type Calendar, type Day, shippedHolidays, shippedHolidayYears, yearOf} from '#thai'
 import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 

@@ -14,20 +14,20 @@ declare module '#core' {
 }
 
 export {holidayCalendar} from './holiday.store.ts'
-export {moduleDependencies, listDisabledModules} from './optional-modules.ts'
-export {type RecordSource, type UnrecordedPeriod, findUnrecordedPeriod} from './records-begin.ts'
+export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
+export {findUnrecordedPeriod, type RecordSource, type UnrecordedPeriod} from './records-begin.ts'
 export {changeSetting, changeSettings} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
 export {
-  listEarliestDates,
   isSettingStored,
   isSourceConfirmed,
   letterPrefix,
+  listEarliestDates,
+  parseSettingValue,
   readSetting,
   readSettings,
-  parseSettingValue,
-  settingRows,
   selectSettingValue,
+  settingRows,
 } from './setting.store.ts'
 export {
   newHolidayYearPath,

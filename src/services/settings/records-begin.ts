@@ -37,7 +37,8 @@ export async function findUnrecordedPeriod(
   {from, until, today}: {from: Day; until: Day; today: Day},
   t: Translate,
 ): Promise<UnrecordedPeriod | null> {
-  const beginsOn = (await readSetting(db, source.setting, today)) || inferRecordsStart(await source.firstDays(db, today))
+  const beginsOn =
+    (await readSetting(db, source.setting, today)) || inferRecordsStart(await source.firstDays(db, today))
   if (beginsOn === null) return {beginsOn, isWhole: true, text: t('setting.records.notBegun')}
   if (beginsOn <= from) return null
   const isWhole = beginsOn > until

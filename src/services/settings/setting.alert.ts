@@ -2,7 +2,7 @@
 // close a complaint channel or weaken a safeguard.
 import type {Alert, Tx} from '#core'
 import {addDays, type Day} from '#thai'
-import {settingMessageKey, describeSettingValue} from './setting.page.ts'
+import {describeSettingValue, settingMessageKey} from './setting.page.ts'
 import {hasStaffRoles, readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'

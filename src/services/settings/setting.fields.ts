@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {roles} from '#core'
 import {plainNumber, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredText, requiredLineList} from '#web/fields'
+import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredLineList, requiredText} from '#web/fields'
 import {getSettingDefinition, optionalModules, type SettingKey, settingFieldLabels, switchValues} from './setting.ts'
 
 /** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */

@@ -5,7 +5,7 @@ import {cleanText, type Day, searchText} from '#thai'
 import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, settingValueField} from './setting.fields.ts'
-import {settingLabel, settingPage, buildSettingSummary, settingMessageKey} from './setting.page.ts'
+import {buildSettingSummary, settingLabel, settingMessageKey, settingPage} from './setting.page.ts'
 import {settingRows} from './setting.store.ts'
 import {getSettingDefinition, isSettingKey, type SettingKey, settingKeys} from './setting.ts'
 import type {SettingTable} from './tables.ts'
@@ -47,7 +47,6 @@ async function loadSettings(ctx: Ctx, deps: Deps) {
   const q = cleanText(parseQueryParams(ctx).q ?? '').slice(0, maxSearchLength)
   return settingsPage(await settingRows(deps.db), q, deps.clock.today(), translatorFor(ctx))
 }
-
 
 /** The groups of the settings page, in display order. The labels are the messages `setting.group.<group>`. */
 const groups = ['office', 'security', 'people', 'audit', 'tort', 'complaints', 'centre', 'records'] as const

@@ -34,7 +34,13 @@ type ListSetting = {kind: 'list'; default: string[]; max: number}
 type FormattedStringSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
 type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
-export type SettingDefinition = RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | FormattedStringSetting
+export type SettingDefinition =
+  | RolesSetting
+  | ModulesSetting
+  | NumberSetting
+  | TextSetting
+  | ListSetting
+  | FormattedStringSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
@@ -159,7 +165,11 @@ export const settingFieldLabels = (key: SettingKey) => ({
 export const switchValues = ['on', 'off'] as const
 
 /** Checks the days of a change: it cannot begin in the past or end before it begins. Returns the problem, or null. */
-export function validateSettingPeriod(from: Day, to: Day | null, today: Day): {field: 'from' | 'to'; key: string} | null {
+export function validateSettingPeriod(
+  from: Day,
+  to: Day | null,
+  today: Day,
+): {field: 'from' | 'to'; key: string} | null {
   if (from < today) return {field: 'from', key: 'setting.problem.past'}
   if (to !== null && to < from) return {field: 'to', key: 'setting.problem.endsBeforeBegin'}
   return null

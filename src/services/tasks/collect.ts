@@ -1,4 +1,4 @@
-import {type Caller, type Deps, type Module, listEnabledModules} from '#core'
+import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
 import type {AccountCaller} from './source.ts'
 import type {Task} from './task.ts'
 

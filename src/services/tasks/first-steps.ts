@@ -39,10 +39,17 @@ const textsOf = (step: FirstStep) =>
  * Returns the setup checklists that still have an incomplete step. `isNewOffice` is called only if a step may be
  * incomplete.
  */
-export async function listIncompleteFirstSteps(deps: Deps, caller: Caller, isNewOffice: () => Promise<boolean>, t: Translate) {
+export async function listIncompleteFirstSteps(
+  deps: Deps,
+  caller: Caller,
+  isNewOffice: () => Promise<boolean>,
+  t: Translate,
+) {
   const done = doneSteps.getOrInsertComputed(deps, () => new Set())
   const isOpen = (step: FirstStep) => ('isDone' in step ? !step.isDone : !done.has(step.messages))
-  const all = await Promise.all(listEnabledModules(deps, caller).map((module) => module.firstSteps?.(caller.ability, deps)))
+  const all = await Promise.all(
+    listEnabledModules(deps, caller).map((module) => module.firstSteps?.(caller.ability, deps)),
+  )
   const lists = all.flatMap((list) => list ?? [])
   const open = lists.flatMap(({steps}) => steps.filter((step) => 'doneBy' in step).filter(isOpen))
   const isNew = open.length > 0 && (await isNewOffice())

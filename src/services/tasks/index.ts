@@ -2,15 +2,25 @@
 // notifications read them.
 export {collectAvailableTasks, collectTasks} from './collect.ts'
 export {type FirstSteps, listIncompleteFirstSteps} from './first-steps.ts'
-export {buildTaskQueue, type QueuedTask, taskQueueDays, type TaskQueueSection, expandTaskItems} from './queue.ts'
+export {buildTaskQueue, expandTaskItems, type QueuedTask, type TaskQueueSection, taskQueueDays} from './queue.ts'
 export {
   type AccountCaller,
+  allUsersAudience,
   anyAudience,
   anyOfficial,
-  allUsersAudience,
+  defineTaskSource,
   type ReadTasks,
   type TaskSource,
-  defineTaskSource,
   whoCan,
 } from './source.ts'
-export {countTask, maxTaskItems, loadTaskItems, singleTaskItem, type Task, type TaskItem, type TaskTone, filterActionableTasks, isTaskPending} from './task.ts'
+export {
+  countTask,
+  filterActionableTasks,
+  isTaskPending,
+  loadTaskItems,
+  maxTaskItems,
+  singleTaskItem,
+  type Task,
+  type TaskItem,
+  type TaskTone,
+} from './task.ts'

@@ -1,7 +1,7 @@
 // Ranks the tasks of all modules in one queue, used by the Today page, the navigation counts and the next-task
 // suggestion.
 import {addDays, type Day} from '#thai'
-import {maxTaskItems, type Task, filterActionableTasks} from './task.ts'
+import {filterActionableTasks, maxTaskItems, type Task} from './task.ts'
 
 /** Work that is due after more days than this is not in the queue yet. */
 export const taskQueueDays = 30

@@ -84,7 +84,8 @@ export const countTask = (key: string, count: number, href: string, more?: Parti
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
 /** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
-export const singleTaskItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
+export const singleTaskItem = (count: number, item: TaskItem): Pick<Task, 'items'> =>
+  count === 1 ? {items: [item]} : {}
 
 /** Loads the records of a summary task, but only if there are few enough to list on the Today page. */
 export async function loadTaskItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
@@ -94,7 +95,8 @@ export async function loadTaskItems(count: number, read: () => Promise<TaskItem[
   return items.length === count ? {items} : {}
 }
 
-export const isTaskPending = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
+export const isTaskPending = ({tone = 'due', count}: Task): boolean =>
+  (tone === 'due' || tone === 'breached') && count !== 0
 
 /** Returns the tasks that need the user's action, without reminders and tasks covered by other tasks. */
 export const filterActionableTasks = (tasks: readonly Task[]): Task[] =>

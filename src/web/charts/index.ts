@@ -7,5 +7,11 @@ export {buildBarChart, buildGaugeChart} from './bars.ts'
 export {buildColumnChart, buildTimelineChart, buildTrendChart} from './over-time.ts'
 
 export type Chart = NonNullable<
-  ReturnType<typeof buildBarChart | typeof buildGaugeChart | typeof buildColumnChart | typeof buildTimelineChart | typeof buildTrendChart>
+  ReturnType<
+    | typeof buildBarChart
+    | typeof buildGaugeChart
+    | typeof buildColumnChart
+    | typeof buildTimelineChart
+    | typeof buildTrendChart
+  >
 >

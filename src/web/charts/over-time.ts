@@ -86,7 +86,12 @@ export function buildColumnChart(title: string, points: readonly Point[], lang: 
 type Moment = {day: Day; label: string}
 
 /** Builds a timeline from a start date to a due date, with markers for events and for today. */
-export function buildTimelineChart(title: string, moments: Record<'from' | 'now' | 'due', Moment>, events: Moment[], lang: Lang) {
+export function buildTimelineChart(
+  title: string,
+  moments: Record<'from' | 'now' | 'due', Moment>,
+  events: Moment[],
+  lang: Lang,
+) {
   const {from, now, due} = moments
   const isLate = due.day < now.day
   const x = dayScale(from.day, isLate ? now.day : due.day)

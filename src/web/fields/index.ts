@@ -1,24 +1,24 @@
 // The schemas that read what people type into a field. They load nothing of the web server, so workers use them too.
 export {problemAt, withCrossChecks} from './cross-checks.ts'
 export {
-  optionalYesNo,
-  optionalTickedValues,
   baht,
+  checkboxFlag,
   choice,
   choices,
-  checkboxFlag,
   numberText,
   optionalBaht,
   optionalChoice,
   optionalNumberText,
   optionalText,
   optionalThaiDate,
+  optionalTickedValues,
   optionalWholeNumber,
-  requiredText,
-  thaiDate,
-  requiredTickedIds,
-  wholeNumber,
-  textWithTabs,
+  optionalYesNo,
   requiredLineList,
+  requiredText,
+  requiredTickedIds,
+  textWithTabs,
+  thaiDate,
+  wholeNumber,
 } from './fields.ts'
 export {zodProblems} from './zod-problems.ts'

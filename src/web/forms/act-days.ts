@@ -18,7 +18,12 @@ declare module '#core' {
 export const pastActDays = (fields: ResolvedFields, input: object, today: Day): [name: string, day: Day][] =>
   Object.entries(input).filter(([name, day]) => fields[name]?.widget.isActDay && isDay(String(day)) && day < today)
 
-export async function withPastDateHooks<T>(tx: Tx, {modules}: Deps, days: Day[], run: (tx: Tx) => Promise<T>): Promise<T> {
+export async function withPastDateHooks<T>(
+  tx: Tx,
+  {modules}: Deps,
+  days: Day[],
+  run: (tx: Tx) => Promise<T>,
+): Promise<T> {
   if (days.length === 0) return run(tx)
   const events: NewEvent[] = []
   const result = await run({

@@ -15,7 +15,10 @@ type Loaded<Row> = Row | (Identified & {entry: Row})
 
 const getTargetRow = <Row extends Identified>(record: Loaded<Row>): Row => ('entry' in record ? record.entry : record)
 
-function declaredForm<Row extends Identified, Input, Result>(deps: Deps, declared: DeclaredCorrection<Row, Input, Result>) {
+function declaredForm<Row extends Identified, Input, Result>(
+  deps: Deps,
+  declared: DeclaredCorrection<Row, Input, Result>,
+) {
   return {
     requireOpen: (record: Loaded<Row>) => declared.guard?.(deps.db, getTargetRow(record)),
     version(record: Loaded<Row>) {
@@ -53,7 +56,11 @@ export const withdrawalForm = <Row extends Identified, Input, Result>(
  * Builds the form options for a withdrawal button that has no page or fields of its own. The path parameter `param`
  * identifies the row, and `:id` its parent record. The row is not loaded first, so a second click causes no error.
  */
-export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: DeclaredCorrection<Row, object, Result>, param = 'id') => ({
+export const withdrawalButton = <Row, Result>(
+  deps: Deps,
+  withdrawal: DeclaredCorrection<Row, object, Result>,
+  param = 'id',
+) => ({
   run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
     withdrawal.run(tx, deps, {id: sent.param(param), parentId: sent.param('id'), version: sent.version}, input),
 })

@@ -44,7 +44,12 @@ export const flattenFormFields = (fields: ResolvedFields): [string, Field][] =>
     )
   })
 
-export function buildFormWidgets(fields: ResolvedFields, messages: string, t: Translate, changes: WidgetChanges<Fields> = {}) {
+export function buildFormWidgets(
+  fields: ResolvedFields,
+  messages: string,
+  t: Translate,
+  changes: WidgetChanges<Fields> = {},
+) {
   const visible: FieldDefinition[] = []
   const hidden: FieldDefinition[] = []
   for (const [name, {widget}] of flattenFormFields(fields)) {

@@ -6,34 +6,34 @@ import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
 import {pastActDays, withPastDateHooks} from './act-days.ts'
+import {createBaseline, readBaseline} from './baseline.ts'
 import {
   acceptsConfirmationQuestions,
   buildConfirmedField,
   describeConsequenceChanges,
-  listDistantDateQuestions,
-  hasProse,
   hasDistantDateCheck,
+  hasProse,
+  listDistantDateQuestions,
+  listTableRowQuestions,
   questionsNotice,
   requireConfirmed,
-  listTableRowQuestions,
-} from './ask-back.ts'
-import {createBaseline, readBaseline} from './baseline.ts'
+} from './confirmation-questions.ts'
 import {
-  type Fields,
-  type Input,
   buildFormJsonSchema,
-  type ResolvedFields,
-  parseFormInput,
-  listEnteredTexts,
-  formatFormValues,
-  type WidgetChanges,
   buildFormWidgets,
+  type Fields,
+  formatFormValues,
+  type Input,
+  listEnteredTexts,
+  parseFormInput,
+  type ResolvedFields,
+  type WidgetChanges,
 } from './field-set.ts'
 import {formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {callerWithSubmission, type FormResult, type FormState, formRoute, initialFormState} from './form-route.ts'
-import {type CurrentForm, mergeChanges, listFormFieldNames, getInitialFormValues} from './merge.ts'
+import {type CurrentForm, getInitialFormValues, listFormFieldNames, mergeChanges} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -42,7 +42,11 @@ const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
  * Replaces standard errors on hidden fields with a general message, because 'Fill in this field' does not help a user
  * who cannot see the field.
  */
-const rewordHiddenFieldErrors = (problems: Problem[], fields: ResolvedFields, changes: WidgetChanges<Fields> = {}): Problem[] =>
+const rewordHiddenFieldErrors = (
+  problems: Problem[],
+  fields: ResolvedFields,
+  changes: WidgetChanges<Fields> = {},
+): Problem[] =>
   problems.map(({field, message}) => {
     const kind = changes[field]?.kind ?? fields[field]?.widget?.kind
     const isUnseen = kind === 'hidden' ? !fields[field]?.rows : changes[field] === null
@@ -76,7 +80,8 @@ export const formGroup =
     const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
     const load = async (ctx: Ctx) => (await (form.load ?? group.load)?.(ctx)) as R
-    const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))}) as ResolvedFields
+    const fieldsFor = async (record: R, ctx: Ctx) =>
+      ({...form.fields, ...(await form.adapt?.(record, ctx))}) as ResolvedFields
     const backOf = (record: R, t: Translate) => group.back?.(record) ?? group.above?.(record, t).at(-1)?.href ?? '/'
 
     async function placeOf(record: R, ctx: Ctx, t: Translate): Promise<FormPageOptions> {
@@ -225,13 +230,18 @@ export const formGroup =
       const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
       if (form.requireVersion && !success) problems.push(versionMissing)
       const input = () => {
-        if (problems.length > 0) throw invalid(form.path || wantsJson(ctx) ? problems : rewordHiddenFieldErrors(problems, fields))
+        if (problems.length > 0)
+          throw invalid(form.path || wantsJson(ctx) ? problems : rewordHiddenFieldErrors(problems, fields))
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
         // The preview embeds the current version, so the user must be warned of any concurrent change.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
-        await showForm(ctx, {...initialFormState, values: ctx.state.body, refused: isStale ? {key: 'refusal.changed'} : null})
+        await showForm(ctx, {
+          ...initialFormState,
+          values: ctx.state.body,
+          refused: isStale ? {key: 'refusal.changed'} : null,
+        })
         return null
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}

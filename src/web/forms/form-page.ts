@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId, type Remedy} from '#lib'
 import type {Crumb} from '../rendering/page.ts'
-import {questionsNotice} from './ask-back.ts'
+import {questionsNotice} from './confirmation-questions.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
 import type {FormState} from './form-route.ts'
 

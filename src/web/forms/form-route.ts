@@ -53,7 +53,8 @@ export const initialFormState: FormState = {values: null, problems: [], refused:
 const forms = new WeakMap<Routes, Map<string, FormRoute>>()
 
 /** Finds the form that is submitted to the route `action`. */
-export const findFormByAction = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
+export const findFormByAction = (router: Routes, action: string): FormRoute | undefined =>
+  forms.get(router)?.get(action)
 
 export function formRoute(router: Routes, route: FormRoute): void {
   const {path, show, action = String(path)} = route
@@ -84,7 +85,10 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (!show) return refuse(error)
     await show(ctx, {
       values: ctx.state.body,
-      problems: [...error.problems, ...(error.kind === 'invalid' ? await validateAttachmentTypes(ctx, error.problems) : [])],
+      problems: [
+        ...error.problems,
+        ...(error.kind === 'invalid' ? await validateAttachmentTypes(ctx, error.problems) : []),
+      ],
       refused: atFields ? null : error.reason,
       detail: error.detail,
       status: refusalHttpStatus[error.kind],

@@ -1,8 +1,8 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {maxFiles, uploadMegabytes} from '../http/sent.ts'
-import {type VisibilityCondition, type NumberedConditions, numberConditions} from './conditions.ts'
+import {maxFiles, uploadMegabytes} from '../http/body-limits.ts'
+import {type NumberedConditions, numberConditions, type VisibilityCondition} from './conditions.ts'
 
 type FieldKind =
   | 'text'

@@ -19,7 +19,8 @@ export type FormMergeResult = {
 /** A form's current fields, with their stored values formatted for input. */
 export type CurrentForm = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
 
-export const listFormFieldNames = ({visible, hidden}: CurrentForm): string[] => [...visible, ...hidden].map(({name}) => name)
+export const listFormFieldNames = ({visible, hidden}: CurrentForm): string[] =>
+  [...visible, ...hidden].map(({name}) => name)
 
 /** Returns each field's value before the user edits it: the stored value, or else the field's `initial`. */
 export const getInitialFormValues = ({visible, stored}: CurrentForm): FormValues => ({
@@ -37,7 +38,11 @@ const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test
  * Merges the submitted values with the currently stored ones, using the baseline as the common original. Returns null
  * if a hidden value has changed, since the visible fields may then refer to something else.
  */
-export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: RequestState['body']): FormMergeResult | null {
+export function mergeChanges(
+  baseline: Baseline,
+  form: CurrentForm,
+  sent: RequestState['body'],
+): FormMergeResult | null {
   const {visible, hidden} = form
   const stored = getInitialFormValues(form)
   const isChangedByOther = ({name}: FieldDefinition) => !baseline.matches(name, stored[name])
@@ -65,7 +70,12 @@ export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: Reques
 }
 
 /** Sets a value as a browser would send it. A browser sends nothing for boxes that are not ticked. */
-function putValue(body: RequestState['body'], name: string, kind: FieldDefinition['kind'], value: FormValues[string]): void {
+function putValue(
+  body: RequestState['body'],
+  name: string,
+  kind: FieldDefinition['kind'],
+  value: FormValues[string],
+): void {
   const [first = '', ...more] = [value ?? []].flat()
   if (first === '' && (kind === 'checkbox' || kind === 'checkboxes')) delete body[name]
   else body[name] = more.length > 0 ? [first, ...more] : first

@@ -2,8 +2,8 @@
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
 import {Refusal, releaseBuffer} from '#lib'
+import {appendFieldValue, maxTextBodyBytes, tooLargeRefusal} from './body-limits.ts'
 import type {RequestState} from './context.ts'
-import {appendFieldValue, maxTextBodyBytes, tooLargeRefusal} from './sent.ts'
 
 type Limits = {fileMegabytes: number}
 
@@ -68,7 +68,8 @@ function fromJson(text: string): RequestState['body'] {
   const fields: RequestState['body'] = Object.create(null)
   for (const [name, value] of Object.entries(parseObject(text)))
     for (const each of Array.isArray(value) ? value : [value])
-      if (each !== null && each !== undefined) appendFieldValue(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
+      if (each !== null && each !== undefined)
+        appendFieldValue(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
   return fields
 }
 

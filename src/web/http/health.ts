@@ -1,7 +1,7 @@
 // Tells monitoring programs whether the application and its database answer. Comes before sessions and everything else.
 
 import type {Context, Middleware} from 'koa'
-import {type Deps, isRestoring, createWriteProbe} from '#core'
+import {createWriteProbe, type Deps, isRestoring} from '#core'
 import type {RequestState} from './context.ts'
 
 const failedSignInMs = 30_000

@@ -2,8 +2,8 @@
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
 import {type Problem, Refusal} from '#lib'
+import {appendFieldValue, maxFiles, maxTextBodyBytes, tooLargeRefusal} from './body-limits.ts'
 import type {RequestState, Upload} from './context.ts'
-import {appendFieldValue, maxFiles, maxTextBodyBytes, tooLargeRefusal} from './sent.ts'
 
 /** The maximum number of files parsed. Files beyond `maxFiles` are parsed only to name them in the error. */
 const maxParsedFiles = 100
@@ -37,7 +37,10 @@ function oversizedFilesRefusal(large: readonly UploadName[], megabytes: number):
  * read.
  * @throws Refusal too-large, bad-request
  */
-export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<RequestState, 'body' | 'uploads' | 'unread'>> {
+export function readMultipart(
+  ctx: Context,
+  megabytes: number,
+): Promise<Pick<RequestState, 'body' | 'uploads' | 'unread'>> {
   return new Promise((resolve, reject) => {
     const fields: RequestState['body'] = Object.create(null)
     const uploads: Upload[] = []
@@ -55,7 +58,9 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Req
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
     // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
     if (ctx.request.length > (maxFiles + 1) * megabytes * 1024 * 1024) return stop(tooLargeRefusal(megabytes))
-    parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLargeRefusal(1)) : appendFieldValue(fields, name, value)))
+    parser.on('field', (name, value, _nameCut, valueCut) =>
+      valueCut ? stop(tooLargeRefusal(1)) : appendFieldValue(fields, name, value),
+    )
     parser.on('file', (field, stream, name) => {
       stream.on('error', broken)
       if (name && ++files > maxFiles) {
@@ -72,7 +77,12 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Req
     })
     parser.on('filesLimit', () => stop(tooManyFilesRefusal(beyond)))
     parser.on('finish', () => {
-      const unread = large.length > 0 ? oversizedFilesRefusal(large, megabytes) : beyond.length > 0 ? tooManyFilesRefusal(beyond) : null
+      const unread =
+        large.length > 0
+          ? oversizedFilesRefusal(large, megabytes)
+          : beyond.length > 0
+            ? tooManyFilesRefusal(beyond)
+            : null
       resolve(unread ? {body: fields, uploads: [], unread} : {body: fields, uploads})
     })
     parser.on('error', broken)
@@ -95,7 +105,13 @@ function createGrowingBuffer(maxBytes: number) {
 
 function createParser(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {
   try {
-    const limits = {fileSize: megabytes * 1024 * 1024, files: maxParsedFiles, fields: 500, fieldSize: maxTextBodyBytes, parts: 600}
+    const limits = {
+      fileSize: megabytes * 1024 * 1024,
+      files: maxParsedFiles,
+      fields: 500,
+      fieldSize: maxTextBodyBytes,
+      parts: 600,
+    }
     return new Busboy({
       headers: ctx.req.headers as {'content-type': string},
       limits,

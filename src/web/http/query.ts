@@ -19,4 +19,5 @@ export function parseQueryParams({querystring}: Pick<Context, 'querystring'>): R
   }
 }
 
-const decodeComponent = (text: string): string => (/[%+]/.test(text) ? decodeURIComponent(text.replaceAll('+', ' ')) : text)
+const decodeComponent = (text: string): string =>
+  /[%+]/.test(text) ? decodeURIComponent(text.replaceAll('+', ' ')) : text

@@ -2,7 +2,7 @@
 // request.
 import {randomUUID} from 'node:crypto'
 import type {Middleware, Next, ParameterizedContext} from 'koa'
-import {buildAbility, type Config, type Deps, langs, anonymousActor} from '#core'
+import {anonymousActor, buildAbility, type Config, type Deps, langs} from '#core'
 import type {Lang} from '#thai'
 import type {Ctx, RequestState} from './context.ts'
 import {readCookie} from './cookie.ts'
@@ -42,7 +42,8 @@ export const requestStateMiddleware = (config: Config): Middleware<RequestState>
       caller: {actor: anonymousActor, ability: anonymousAbility, address, requestId},
       dispatch: answerLocation,
     }
-    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') setLangCookie(ctx, parseLang(ctx.query.lang))
+    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html')
+      setLangCookie(ctx, parseLang(ctx.query.lang))
     ctx.set('X-Request-Id', requestId)
     ctx.set('Cache-Control', 'no-store')
     ctx.set('Vary', 'Accept, HX-Request, Cookie')
@@ -61,7 +62,11 @@ const answerLocation = async (again: Ctx): Promise<void> => {
  * Determines the client's IP address. `X-Forwarded-For` counts only through trusted proxies: the client is the last
  * address in the chain that is not such a proxy.
  */
-export function resolveClientAddress(config: Pick<Config, 'trustedProxies'>, socket: string, forwarded: string): string {
+export function resolveClientAddress(
+  config: Pick<Config, 'trustedProxies'>,
+  socket: string,
+  forwarded: string,
+): string {
   if (forwarded === '') return normaliseIpAddress(socket)
   const trusted = new Set(config.trustedProxies.map(normaliseIpAddress))
   const chain = [...forwarded.split(',').map(normaliseIpAddress).filter(Boolean), normaliseIpAddress(socket)]

@@ -7,7 +7,13 @@ import {type FormValues, formModel, type Option} from '../forms/form.ts'
 import type {Ctx} from '../http/context.ts'
 
 /** One filter of a list. `label` is a message key. `blank` is the key for the 'all' option, by default `list.all`. */
-export type ListFilterField = {name: string; label: string; options: readonly Option[]; blank?: string; kind?: 'date' | 'text'}
+export type ListFilterField = {
+  name: string
+  label: string
+  options: readonly Option[]
+  blank?: string
+  kind?: 'date' | 'text'
+}
 
 export type FiltersPageOptions = {
   /** The list's title. */
@@ -25,12 +31,21 @@ export type FiltersPageOptions = {
 
 export const isHtmxRequest = (ctx: Ctx): boolean => ctx.get('HX-Request') !== ''
 
-export function filtersForm(filters: readonly ListFilterField[], chosen: FormValues, problems: Problem[], t: Translate) {
+export function filtersForm(
+  filters: readonly ListFilterField[],
+  chosen: FormValues,
+  problems: Problem[],
+  t: Translate,
+) {
   const fields = filters.map((each) => ({blank: 'list.all', kind: 'select', ...each, optional: true}) as const)
   return formModel({fields, submission: null}, chosen, problems, t)
 }
 
-export function filtersPage({list, chosen, ...place}: FiltersPageOptions, filters: readonly ListFilterField[], t: Translate) {
+export function filtersPage(
+  {list, chosen, ...place}: FiltersPageOptions,
+  filters: readonly ListFilterField[],
+  t: Translate,
+) {
   const title = t('list.filter')
   return {
     title,

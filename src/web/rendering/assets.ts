@@ -8,7 +8,7 @@ import {brotliCompress, constants, gzip} from 'node:zlib'
 import type {Context, Middleware, Next} from 'koa'
 import {once, readText} from '#lib'
 import {readViews, viewsFolder} from './read-views.ts'
-import {webFonts, buildStylesheet} from './stylesheet.ts'
+import {buildStylesheet, webFonts} from './stylesheet.ts'
 
 const ownDir = new URL('../../../views/assets/', import.meta.url)
 const htmx = new URL(import.meta.resolve('htmx.org/dist/htmx.min.js'))

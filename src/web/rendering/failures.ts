@@ -60,7 +60,8 @@ function describeFailure(ctx: Ctx, deps: Deps, error: unknown): Failure {
   // Tables are missing while a backup is being restored over a new installation.
   if (isDatabaseUnavailable(error) || isMissingTableError(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
-  if (isDiskFullError(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
+  if (isDiskFullError(error))
+    return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
   return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}
 }
 

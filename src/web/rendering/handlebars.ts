@@ -29,6 +29,8 @@ function compile(source: string, helpers: readonly string[]): string {
  * the cache.
  */
 export function loadCompiledTemplate(name: string, source: string, helpers: readonly string[]): TemplateSpecification {
-  const code = cachedText(name, import.meta.url, [source, handlebarsRuntime.VERSION, ...helpers], () => compile(source, helpers))
+  const code = cachedText(name, import.meta.url, [source, handlebarsRuntime.VERSION, ...helpers], () =>
+    compile(source, helpers),
+  )
   return new Function(`return ${code}`)()
 }

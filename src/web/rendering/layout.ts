@@ -3,8 +3,8 @@
 import {canSome, type Deps, translator} from '#core'
 import {hasClockLeapt} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {takeFlash, consumeSavedMarker} from './flash.ts'
-import {listNavEntries, buildNavigation} from './navigation.ts'
+import {consumeSavedMarker, takeFlash} from './flash.ts'
+import {buildNavigation, listNavEntries} from './navigation.ts'
 import {tourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
@@ -25,7 +25,9 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
           href: canSome(caller.ability, 'confirm', 'Health') ? '/health/clock' : null,
         }
       : null,
-    nav: account ? buildNavigation(listNavEntries(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes) : [],
+    nav: account
+      ? buildNavigation(listNavEntries(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes)
+      : [],
     tour: deps.config.demo ? tourBar(ctx, deps) : null,
     user: account
       ? {

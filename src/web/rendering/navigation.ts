@@ -1,6 +1,15 @@
 // The navigation menu. Each module declares its entries, and every user sees the permitted entries in the same groups
 // and order.
-import {type Ability, type Actor, type Caller, type Deps, listEnabledModules, type Reader, type Role, translator} from '#core'
+import {
+  type Ability,
+  type Actor,
+  type Caller,
+  type Deps,
+  listEnabledModules,
+  type Reader,
+  type Role,
+  translator,
+} from '#core'
 import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 
@@ -85,7 +94,8 @@ const pathsOutsideMenu = ['/account', '/help', '/jobs', '/search']
  * Chooses the entry to highlight. A user who has no entry for the page reached it from a task, so Today is highlighted.
  */
 const findHighlightedEntry = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
-  findNavEntry(path, entries) ?? (pathsOutsideMenu.some((href) => isUnder(path, href)) ? null : findNavEntry('/', entries))
+  findNavEntry(path, entries) ??
+  (pathsOutsideMenu.some((href) => isUnder(path, href)) ? null : findNavEntry('/', entries))
 
 /** With at most this many entries, all groups are expanded, because they still fit on a small screen. */
 const maxWhenAllOpen = 14

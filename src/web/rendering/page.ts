@@ -39,7 +39,12 @@ export const translatorFor = (ctx: Ctx) => translator(ctx.state.lang)
  * Responds after a successful change. Browsers are redirected to `location`, where `message` is shown once. API clients
  * get that page's view model, with status 201 if a record was created.
  */
-export async function redirectAfterChange(ctx: Ctx, location: string, message?: Message, created = false): Promise<void> {
+export async function redirectAfterChange(
+  ctx: Ctx,
+  location: string,
+  message?: Message,
+  created = false,
+): Promise<void> {
   if (wantsJson(ctx)) {
     const {routerPath} = ctx
     ctx.method = 'GET'

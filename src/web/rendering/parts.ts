@@ -87,7 +87,8 @@ type Table = {columns: Column[]; rowAttributes?: RowBlock; rowHeading?: RowBlock
 
 const tables = collector<Table>('table')
 
-const attribute = (name: string, value: string | null) => (value ? ` ${name}="${handlebarsRuntime.escapeExpression(value)}"` : '')
+const attribute = (name: string, value: string | null) =>
+  value ? ` ${name}="${handlebarsRuntime.escapeExpression(value)}"` : ''
 
 function tableRow({columns, rowAttributes, rowHeading}: Table, row: Row): string {
   const heading = rowHeading?.(row)

@@ -6,10 +6,10 @@ import {once} from '#lib'
 import type {Lang} from '#thai'
 import {composeTemplate} from './compose.ts'
 import {englishView} from './english-view.ts'
-import {loadCompiledTemplate, refusedHelpers, handlebarsRuntime} from './handlebars.ts'
+import {handlebarsRuntime, loadCompiledTemplate, refusedHelpers} from './handlebars.ts'
 import {pageParts} from './parts.ts'
 import {readViews, viewsFolder} from './read-views.ts'
-import {requireTemplateValue, createTemplateHelpers} from './view-labels.ts'
+import {createTemplateHelpers, requireTemplateValue} from './view-labels.ts'
 
 /**
  * Fills a view, named by its path under `views/` without `.hbs`. Throws when the model lacks a name that the view uses.

@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {translateCitation, termsInEnglish, translator} from '#core'
+import {termsInEnglish, translateCitation, translator} from '#core'
 import {
   formatBaht,
   formatDay,
@@ -92,7 +92,9 @@ export function createTemplateHelpers(lang: Lang) {
      * Escapes text and converts its line breaks to `<br>`, for parts of a document that would otherwise join the lines.
      */
     withBreaks: (text: string | null | undefined) =>
-      new handlebarsRuntime.SafeString(handlebarsRuntime.escapeExpression(requireTemplateValue(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
+      new handlebarsRuntime.SafeString(
+        handlebarsRuntime.escapeExpression(requireTemplateValue(text, 'withBreaks') ?? '').replaceAll('\n', '<br>'),
+      ),
     /** An instrument and its clause, if given. An English title is followed by the Thai original in small type. */
     lawCitation(instrument: string | undefined, clause: string | null | undefined | HelperOptions) {
       const parts = [requireTemplateValue(instrument, 'lawCitation'), requireTemplateValue(clause, 'lawCitation')]

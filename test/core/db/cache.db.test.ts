@@ -3,7 +3,6 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
 import {
-  runReadOnlyRequest,
   cached,
   cachedQuery,
   cachedRows,
@@ -12,6 +11,7 @@ import {
   insertMany,
   openDatabase,
   type Reader,
+  runReadOnlyRequest,
 } from '#core'
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {newId} from '#lib'

@@ -4,11 +4,17 @@ import {setTimeout as pause} from 'node:timers/promises'
 import anyTest, {type ExecutionContext, type TestFn} from 'ava'
 import type {KyselyPlugin} from 'kysely'
 import {createConnection} from 'mysql2/promise'
-import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, type Tx, readSchemaLines, transact} from '#core'
+import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, readSchemaLines, type Tx, transact} from '#core'
 import {newId} from '#lib'
-import {scheduleJob, claimNextJob} from '#services/jobs/job.store.ts'
+import {claimNextJob, scheduleJob} from '#services/jobs/job.store.ts'
 import {findLockTouchColumn} from '../../../src/core/db/mysql/cluster.ts'
-import {sendStatement, type DatabaseHost, type HostConnection, rankHost, type DatabaseServers} from '../../../src/core/db/mysql/host.ts'
+import {
+  type DatabaseHost,
+  type DatabaseServers,
+  type HostConnection,
+  rankHost,
+  sendStatement,
+} from '../../../src/core/db/mysql/host.ts'
 import {runSoakTest} from '../../soak/soak.ts'
 import {depsWithDatabase} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
@@ -114,7 +120,9 @@ for (const table of ['account', 'savedList'] as const)
 
 test('the statement that replicates a row lock is valid for every table', async (t) => {
   const deps = programOn(t, (await theCluster()).url(0))
-  const tables = (await readSchemaLines(deps.db)).filter((line) => / id( |$)/.test(line)).map((line) => line.split(' ')[0])
+  const tables = (await readSchemaLines(deps.db))
+    .filter((line) => / id( |$)/.test(line))
+    .map((line) => line.split(' ')[0])
   const oneRow: KyselyPlugin = {
     transformQuery: ({node}) => node,
     transformResult: async () => ({rows: [{id: newId()}]}),

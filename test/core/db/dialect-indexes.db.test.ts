@@ -1,6 +1,6 @@
 import test from 'ava'
 import {type Kysely, sql} from 'kysely'
-import {type Database, withDeferredIndexes, isDatabaseServer} from '#core'
+import {type Database, isDatabaseServer, withDeferredIndexes} from '#core'
 import {freshDatabase} from '../../support/database.ts'
 
 const filling = {

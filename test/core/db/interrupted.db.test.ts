@@ -67,20 +67,23 @@ slow(test.serial)('every migration gives the same result when it is interrupted 
   }
 })
 
-slow(test.serial)('a database left halfway through migration 0133 can be upgraded, and so can its backup', async (t) => {
-  const db = await releasedDatabase(t, 2)
-  await migrate(db, await pendingBefore(db, '0133'))
-  await meetingPack(db.withoutPlugins())
-  const deps = depsWithDatabase(db)
-  const folder = tempFolder(t)
-  const {file} = await makeBackup(deps, join(folder, 'half'))
-  await migrate(db)
-  const restored = openDatabase(`sqlite:${join(folder, 'restored.db')}`)
-  t.teardown(() => restored.destroy())
-  await restoreBackup(restored, deps.keys, file)
-  for (const each of [db, restored])
-    t.is((await each.selectFrom('job').select('id').where('id', 'like', '01MAMB%133_').execute()).length, 2)
-})
+slow(test.serial)(
+  'a database left halfway through migration 0133 can be upgraded, and so can its backup',
+  async (t) => {
+    const db = await releasedDatabase(t, 2)
+    await migrate(db, await pendingBefore(db, '0133'))
+    await meetingPack(db.withoutPlugins())
+    const deps = depsWithDatabase(db)
+    const folder = tempFolder(t)
+    const {file} = await makeBackup(deps, join(folder, 'half'))
+    await migrate(db)
+    const restored = openDatabase(`sqlite:${join(folder, 'restored.db')}`)
+    t.teardown(() => restored.destroy())
+    await restoreBackup(restored, deps.keys, file)
+    for (const each of [db, restored])
+      t.is((await each.selectFrom('job').select('id').where('id', 'like', '01MAMB%133_').execute()).length, 2)
+  },
+)
 
 test.serial('a migration recorded with a future timestamp does not block later migrations', async (t) => {
   const db = await empty(t)

@@ -27,10 +27,13 @@ slow(test.serial)('the migration lease is available immediately after its holder
   await withMigrationLease(db, async () => t.pass(), {onWait: () => t.fail()})
 })
 
-slow(onceOf(test))('a process waits, and reports the wait, until the running holder of the migration lease is killed', async (t) => {
-  const {db, other, end} = await leasedToAnother(t)
-  await withMigrationLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
-})
+slow(onceOf(test))(
+  'a process waits, and reports the wait, until the running holder of the migration lease is killed',
+  async (t) => {
+    const {db, other, end} = await leasedToAnother(t)
+    await withMigrationLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
+  },
+)
 
 test.serial('an abandoned migration lease whose expiry is years in the future is taken over', async (t) => {
   const db = openDatabase(await emptyDatabaseUrl())

@@ -1,7 +1,16 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {assertSchemaComplete, isRestoring, migrate, DatabaseNotEmptyError, openDatabase, rebuildDatabase, listAppliedMigrations, readSchemaLines} from '#core'
+import {
+  assertSchemaComplete,
+  DatabaseNotEmptyError,
+  isRestoring,
+  listAppliedMigrations,
+  migrate,
+  openDatabase,
+  readSchemaLines,
+  rebuildDatabase,
+} from '#core'
 import {markRestoring, unmarkRestoring, withMigrationLease} from '#core/db/migration-lease.ts'
 import {runMigrations} from '#core/db/migrator.ts'
 import {scheduleJob, startJobs} from '#services/jobs'
@@ -24,7 +33,11 @@ test('an interrupted restore blocks migration, and only one of two concurrent re
     if (breaks) throw new Error('power cut')
   }
   const restore = (id: number, breaks = false) =>
-    rebuildDatabase(db, {migrations: ['0001-trail'], pieces: pieces(id, breaks)}, async () => (await readSchemaLines(db)).length === 0)
+    rebuildDatabase(
+      db,
+      {migrations: ['0001-trail'], pieces: pieces(id, breaks)},
+      async () => (await readSchemaLines(db)).length === 0,
+    )
   const copied = async () => (await sql`select id from copied`.execute(db)).rows
   await t.throwsAsync(restore(1, true), {message: 'power cut'})
   t.deepEqual(await copied(), [{id: 1}])

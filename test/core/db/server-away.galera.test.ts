@@ -7,7 +7,7 @@ import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {singleNodeClusterOptions, type PrivateServer, privateServer} from '../../support/servers/mariadb.ts'
+import {type PrivateServer, privateServer, singleNodeClusterOptions} from '../../support/servers/mariadb.ts'
 
 const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
 

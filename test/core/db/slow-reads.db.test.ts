@@ -21,23 +21,20 @@ const add = (db: Awaited<ReturnType<typeof freshDatabase>>) =>
     .values({id: newId(), accountId: null, at: '2027-01-15T00:00:00.000Z', location: null})
     .execute()
 
-onceOf(test)(
-  'a query known to be slow does not block other queries, and sees earlier commits',
-  async (t) => {
-    const db = await freshDatabase(t)
-    await add(db)
-    const row = {accountId: null, value: 'found'}
-    t.deepEqual(await afterCounting(db, {path: '$.a'}), [row])
-    await add(db)
+onceOf(test)('a query known to be slow does not block other queries, and sees earlier commits', async (t) => {
+  const db = await freshDatabase(t)
+  await add(db)
+  const row = {accountId: null, value: 'found'}
+  t.deepEqual(await afterCounting(db, {path: '$.a'}), [row])
+  await add(db)
 
-    const ended: string[] = []
-    const slow = afterCounting(db, {path: '$.a'}).finally(() => ended.push('slow'))
-    await add(db).finally(() => ended.push('quick'))
-    t.true((await slow).length >= 2)
-    t.deepEqual((await slow)[0], row)
-    t.deepEqual(ended, ['quick', 'slow'])
-  },
-)
+  const ended: string[] = []
+  const slow = afterCounting(db, {path: '$.a'}).finally(() => ended.push('slow'))
+  await add(db).finally(() => ended.push('quick'))
+  t.true((await slow).length >= 2)
+  t.deepEqual((await slow)[0], row)
+  t.deepEqual(ended, ['quick', 'slow'])
+})
 
 onceOf(test)('a failing slow query throws the database’s own error, and the next query still succeeds', async (t) => {
   const db = await freshDatabase(t)
@@ -48,15 +45,18 @@ onceOf(test)('a failing slow query throws the database’s own error, and the ne
   t.deepEqual(await next, [{accountId: null, value: null}])
 })
 
-onceOf(test)('a known slow query with an added condition does not block other queries, even on its first run', async (t) => {
-  const db = await freshDatabase(t)
-  await add(db)
-  await afterCounting(db, {path: '$.a'})
-  const ended: string[] = []
-  const slow = afterCounting(db, {path: '$.a', but: 'other'}).finally(() => ended.push('slow'))
-  await Promise.all([slow, add(db).finally(() => ended.push('quick'))])
-  t.deepEqual(ended, ['quick', 'slow'])
-})
+onceOf(test)(
+  'a known slow query with an added condition does not block other queries, even on its first run',
+  async (t) => {
+    const db = await freshDatabase(t)
+    await add(db)
+    await afterCounting(db, {path: '$.a'})
+    const ended: string[] = []
+    const slow = afterCounting(db, {path: '$.a', but: 'other'}).finally(() => ended.push('slow'))
+    await Promise.all([slow, add(db).finally(() => ended.push('quick'))])
+    t.deepEqual(ended, ['quick', 'slow'])
+  },
+)
 
 onceOf(test)('a new GROUP BY query runs synchronously only until some query has been slow', async (t) => {
   const db = await freshDatabase(t)

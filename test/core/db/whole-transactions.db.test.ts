@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
-import {isDuplicateKeyError, isDatabaseServer, openDatabase, type Writer} from '#core'
+import {isDatabaseServer, isDuplicateKeyError, openDatabase, type Writer} from '#core'
 import {freshDatabaseUrl, propertyRunCount} from '../../support/database.ts'
 
 const row = (id: string, location: string | null = null) => ({

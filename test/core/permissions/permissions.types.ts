@@ -1,6 +1,15 @@
 // Type-level tests that are never run. The type check fails if any of these mistakes compiles.
 
-import {type Abilities, type Ability, can, buildFieldPermissionCheck, canSome, type LoadActorLinks, type Tx, visible} from '#core'
+import {
+  type Abilities,
+  type Ability,
+  buildFieldPermissionCheck,
+  can,
+  canSome,
+  type LoadActorLinks,
+  type Tx,
+  visible,
+} from '#core'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
 
 export function misspeltRules({allow, forbid, tied}: Abilities): void {

@@ -1,7 +1,16 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Kysely, sql} from 'kysely'
-import {type Ability, listPermissionBranches, buildAbility, type ConditionSource, can, anonymousActor, canOnMatchingRows, visible} from '#core'
+import {
+  type Ability,
+  anonymousActor,
+  buildAbility,
+  type ConditionSource,
+  can,
+  canOnMatchingRows,
+  listPermissionBranches,
+  visible,
+} from '#core'
 import {freshDatabase} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type ConditionSource, insertMany, createRowPrecheck} from '#core'
+import {type ConditionSource, createRowPrecheck, insertMany} from '#core'
 import {AbilityOnDemand} from '#core/permissions/ability-on-demand.ts'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
@@ -9,26 +9,29 @@ const has = createRowPrecheck((db, day) => db.selectFrom('checkPending').select(
 const day = '2999-01-15'
 const rowOf = (subject: string) => ({id: newId(), subject, markedAt: `${day}T03:00:00.000Z`})
 
-onBoth(test)('the pre-check that skips a user’s query returns false only if no row can match the condition', async (t) => {
-  const {db} = await testDeps(t)
-  t.false(await has(db, {}, day))
-  await db.insertInto('checkPending').values(rowOf('a')).execute()
-  const cases: [ConditionSource, boolean][] = [
-    [{subject: 'a'}, true],
-    [{subject: 'b'}, false],
-    [{subject: {$in: ['a', 'b']}}, true],
-    [{subject: {$ne: 'b'}}, true],
-    [{$not: {subject: 'b'}}, true],
-    [{$or: [{subject: 'b'}, {unread: 'x'}]}, true],
-    [{subject: 'b', unread: 'x'}, false],
-  ]
-  for (const [who, expected] of cases) t.is(await has(db, who, day), expected, JSON.stringify(who))
-  const byRule = (more: object) =>
-    has(db, new AbilityOnDemand([{action: 'read', subject: 'Row', ...more}]).rulesFor('read', 'Row'), day)
-  t.true(await byRule({}))
-  t.false(await byRule({inverted: true}))
-  t.false(await byRule({conditions: {subject: 'b'}}))
-})
+onBoth(test)(
+  'the pre-check that skips a user’s query returns false only if no row can match the condition',
+  async (t) => {
+    const {db} = await testDeps(t)
+    t.false(await has(db, {}, day))
+    await db.insertInto('checkPending').values(rowOf('a')).execute()
+    const cases: [ConditionSource, boolean][] = [
+      [{subject: 'a'}, true],
+      [{subject: 'b'}, false],
+      [{subject: {$in: ['a', 'b']}}, true],
+      [{subject: {$ne: 'b'}}, true],
+      [{$not: {subject: 'b'}}, true],
+      [{$or: [{subject: 'b'}, {unread: 'x'}]}, true],
+      [{subject: 'b', unread: 'x'}, false],
+    ]
+    for (const [who, expected] of cases) t.is(await has(db, who, day), expected, JSON.stringify(who))
+    const byRule = (more: object) =>
+      has(db, new AbilityOnDemand([{action: 'read', subject: 'Row', ...more}]).rulesFor('read', 'Row'), day)
+    t.true(await byRule({}))
+    t.false(await byRule({inverted: true}))
+    t.false(await byRule({conditions: {subject: 'b'}}))
+  },
+)
 
 onBoth(test)('the pre-check never skips a query when there are more than 1,000 rows', async (t) => {
   const {db} = await testDeps(t)

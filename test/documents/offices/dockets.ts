@@ -2,8 +2,8 @@
 import type {ExecutionContext} from 'ava'
 import type {docketOffice} from '../../support/integrity/dockets.ts'
 import {chargeInput, inquiryOffice, inquiryReportInput} from '../../support/integrity/inquiries.ts'
-import {salaryDeductionInput, decidingOffice, suspensionInput} from '../../support/services/decided.ts'
-import {type SampleOffice, buildSingleReaderOffice} from './office.ts'
+import {decidingOffice, salaryDeductionInput, suspensionInput} from '../../support/services/disciplinary-decisions.ts'
+import {buildSingleReaderOffice, type SampleOffice} from './office.ts'
 
 /** Gives a test office a realistic letterhead, and assigns its case officer to the HR group. */
 async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
@@ -21,7 +21,12 @@ async function inquiries(t: ExecutionContext): Promise<SampleOffice> {
   const resumed = await caseOf('serious', {}, [await colleague('ไพโรจน์ นาโสก')])
   await resumed.appoint({letter: 'ลับ 101/2570'})
   await resumed.inquire()
-  await resumed.take('inquiry-reported', {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'})
+  await resumed.take('inquiry-reported', {
+    ...inquiryReportInput,
+    guilt1: 'serious',
+    section1: chargeInput.section,
+    penalty1: 'ไล่ออก',
+  })
   await resumed.take('inquiry-resumed', {letter: 'ลับ 103/2570', words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
 
   const {appoint, take, meeting, keysOf, latest} = await caseOf('serious', {}, [await colleague('วีระ โพนทราย')])

@@ -7,7 +7,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
 import type {SampleCandidate} from '../candidates.ts'
-import {type SampleOffice, postFormOrThrow, submitPrefilledForm} from './office.ts'
+import {postFormOrThrow, type SampleOffice, submitPrefilledForm} from './office.ts'
 
 export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffice> {
   const deps = await seeded(t, exampleProvince)
@@ -162,7 +162,9 @@ async function writePersonalNote({deps: {db}, clientFor}: SampleOffice) {
 }
 
 async function sendCentreReport({clientFor}: SampleOffice) {
-  await submitPrefilledForm(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
+  await submitPrefilledForm(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {
+    reason: 'ส่งรายงานฉบับสมบูรณ์',
+  })
 }
 
 /**

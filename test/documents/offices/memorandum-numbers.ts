@@ -25,7 +25,8 @@ export async function numberMemoranda({deps: {db}, clientFor}: SampleOffice): Pr
       const path = `/decisions/${id}/number`
       const page = await client.getJson(path)
       if (page.status !== 200) continue
-      if (!page.json().form.fields.letter.value) await submitPrefilledForm(client, path, {letter: `${prefix}/${6001 + at}`})
+      if (!page.json().form.fields.letter.value)
+        await submitPrefilledForm(client, path, {letter: `${prefix}/${6001 + at}`})
       break
     }
 }

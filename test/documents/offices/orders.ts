@@ -4,7 +4,13 @@ import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
-import {type SampleFormFields, type SampleOffice, postFormOrThrow, buildSingleReaderOffice, submitPrefilledForm} from './office.ts'
+import {
+  buildSingleReaderOffice,
+  postFormOrThrow,
+  type SampleFormFields,
+  type SampleOffice,
+  submitPrefilledForm,
+} from './office.ts'
 
 const civilServiceAct = (sections: string) => `มาตรา ${sections} แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551`
 const administrationAct = 'พระราชบัญญัติระเบียบบริหารราชการแผ่นดิน พ.ศ. 2534'
@@ -41,7 +47,12 @@ export async function openOrderSamplesOffice(t: ExecutionContext): Promise<Sampl
   }
 
   /** Drafts, submits, signs and numbers an order, and returns its ID. */
-  async function issue(kind: OrderKind, subject: string, heading: SampleFormFields, ...lines: SampleFormFields[]): Promise<string> {
+  async function issue(
+    kind: OrderKind,
+    subject: string,
+    heading: SampleFormFields,
+    ...lines: SampleFormFields[]
+  ): Promise<string> {
     try {
       const {order, request} = await propose({kind, subject, ...heading}, ...lines)
       await postFormOrThrow(governor, `${request}/signature`, {outcome: 'approve', version: '1'})
@@ -117,7 +128,8 @@ export async function openOrderSamplesOffice(t: ExecutionContext): Promise<Sampl
     await line({}, employee),
   )
 
-  const salary = (fields: SampleFormFields) => issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
+  const salary = (fields: SampleFormFields) =>
+    issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
   await salary(await line({toSalary: '26,100'}))
   const mistyped = await line({toSalary: '26,020'})
   await issue(

@@ -9,7 +9,7 @@ import {submitLinkedForm} from '../../support/audit/engagement-walk.ts'
 import {engagementToSchedule} from '../../support/audit/schedule.ts'
 import {salaryAmendmentOffice} from '../../support/late-papers.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {type SampleOffice, postFormOrThrow, buildSingleReaderOffice} from './office.ts'
+import {buildSingleReaderOffice, postFormOrThrow, type SampleOffice} from './office.ts'
 
 async function ruleChangeRequest(t: ExecutionContext): Promise<SampleOffice> {
   const {deps, hr, save} = await setUpComplianceOffice(t)
@@ -30,7 +30,10 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<SampleOffic
   const id = await audit.issued()
   await audit.answers(id)
   await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, takeNoteInput)
-  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
+    route: 'governor',
+    note: '',
+  })
   return office
 }
 

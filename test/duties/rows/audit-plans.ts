@@ -1,7 +1,14 @@
 import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {approvedOnPaper, scan} from '../../support/audit/audit-paper.ts'
-import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {
+  approveInput,
+  idFromPath,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+} from '../../support/audit/audit-plans.ts'
 import {asChiefAuditor, engagementStartedOnPaper, treasury} from '../../support/audit/duties.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
 import type {RuleTestRows} from '../row.ts'
@@ -68,7 +75,12 @@ export const rows: RuleTestRows = {
         const office = await engagementStartedOnPaper(t)
         const {chief, engagement} = office
         const head = asChiefAuditor(t, office)
-        await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput({kind: 'opening', heldOn: '9/11/2569'}))
+        await postAccepted(
+          t,
+          chief,
+          `${engagement}/meetings`,
+          auditMeetingInput({kind: 'opening', heldOn: '9/11/2569'}),
+        )
         for (const {id} of (await readPageJson(chief, `${engagement}/programme`)).items)
           await head.form(`${engagement}/programme/procedures/${id}/not-done`).send({reason: 'ไม่มีรายการ'})
         return {...head, dueOn: '2027-09-30', perform: (onDay, form) => form.send({onDay})}
@@ -80,7 +92,12 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/high-risk-units-planned-or-explained',
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
-        await postAccepted(t, office.chief, `${office.plan}/items`, planItemInput(office, {auditableId: idFromPath(office.road)}))
+        await postAccepted(
+          t,
+          office.chief,
+          `${office.plan}/items`,
+          planItemInput(office, {auditableId: idFromPath(office.road)}),
+        )
         return {...asChiefAuditor(t, office), resolve: (form) => form.send({reason: 'สตง. ตรวจในปีนี้'})}
       },
     },
@@ -94,7 +111,12 @@ export const rows: RuleTestRows = {
           toYear: '2574',
           strategy: 'ตรวจทุกหน่วย',
         })
-        await postAccepted(t, chief, `${longTerm}/items`, {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571']})
+        await postAccepted(t, chief, `${longTerm}/items`, {
+          what: 'ถนน',
+          agencyId: agency,
+          kind: 'compliance',
+          years: ['2571'],
+        })
         const request = await postAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor'})
         await postAccepted(t, governor, `${request}/signature`, approveInput)
         return {...asChiefAuditor(t, office), resolve: (form) => form.send({longTermPlanId: idFromPath(longTerm)})}
@@ -105,7 +127,8 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
         const head = asChiefAuditor(t, office)
-        const approve = async () => postAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
+        const approve = async () =>
+          postAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
         await head
           .form(`${office.plan}/foundation`)
           .send({earlierOn: '14/1/2570', earlierBy: 'other', earlierLetter: 'ท 1'})

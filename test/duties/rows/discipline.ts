@@ -1,15 +1,15 @@
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import type {Day} from '#thai'
-import {postDocketCorrection, docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
+import {docketCorrectionReason, postDocketCorrection} from '../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryReportInput} from '../../support/integrity/inquiries.ts'
 import {
-  inquiryAppointmentSteps,
   type CaseStep,
-  inquiryCommitteeInput,
   confessionCaseStep,
   expulsionCaseSteps,
   hearingCaseSteps,
+  inquiryAppointmentSteps,
+  inquiryCommitteeInput,
   meetingCaseStep,
   minorGroundsSteps,
   objectionCaseStep,
@@ -20,7 +20,14 @@ import {
   seriousGroundsSteps,
   seriousReportStep,
 } from '../../support/integrity/paper-case.ts'
-import {offenceInput, salaryDeductionInput, decidingOffice, reprimandInput, appealRulingInput, suspensionInput} from '../../support/services/decided.ts'
+import {
+  appealRulingInput,
+  decidingOffice,
+  offenceInput,
+  reprimandInput,
+  salaryDeductionInput,
+  suspensionInput,
+} from '../../support/services/disciplinary-decisions.ts'
 import type {DeadlineRow, RuleTestRows} from '../row.ts'
 
 /**
@@ -47,7 +54,10 @@ const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[],
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
 const heard = [...inquiry, ...hearingCaseSteps()]
 const minorHeard = [...minorGroundsSteps, ...inquiryAppointmentSteps, ...hearingCaseSteps(reprimandInput.section)]
-const minorReport: CaseStep = ['inquiry-reported', {...inquiryReportInput, guilt1: 'minor', section1: reprimandInput.section}]
+const minorReport: CaseStep = [
+  'inquiry-reported',
+  {...inquiryReportInput, guilt1: 'minor', section1: reprimandInput.section},
+]
 const minorPenalty: CaseStep = ['penalty-ordered', reprimandInput]
 const extension: CaseStep = ['extended', {days: '60'}]
 const retired: CaseStep[] = [['accused-left', {how: 'retired', onDay: '2026-09-01'}], ...seriousGroundsSteps]
@@ -77,12 +87,20 @@ export const rows: RuleTestRows = {
     caseRow('anti-corruption/inquiry-notified', '2026-12-02', inquiry, [['nacc-told']]),
     caseRow('civil-service/decision-reported-up', '2026-12-02', reprimandCaseSteps, [['reported-up']]),
     caseRow('civil-service/inquiry-after-leaving', '2027-09-01', retired, [['inquiry-ordered', inquiryCommitteeInput]]),
-    caseRow('civil-service/inquiry-report-sent', '2026-12-17', [...heard, seriousReportStep], expulsionCaseSteps.slice(0, 1)),
+    caseRow(
+      'civil-service/inquiry-report-sent',
+      '2026-12-17',
+      [...heard, seriousReportStep],
+      expulsionCaseSteps.slice(0, 1),
+    ),
     caseRow(
       'civil-service/inquiry-time',
       '2026-11-09',
       inquiry,
-      [...hearingCaseSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]), seriousReportStep],
+      [
+        ...hearingCaseSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]),
+        seriousReportStep,
+      ],
       'first meeting',
     ),
     caseRow('civil-service/inquiry-time', '2027-03-02', heard, [seriousReportStep], 'report'),
@@ -211,7 +229,12 @@ export const rows: RuleTestRows = {
         const {send, submit, record, order, accusedIds} = await paperCase(t, seriousGroundsSteps)
         const tooFew = {...order, accused: accusedIds, members: '', asSigned: 'yes'}
         t.deepEqual(listInvalidFields(await send('inquiry-ordered', tooFew)), ['members', 'qualified'])
-        await record([...inquiryAppointmentSteps, meetingCaseStep, meetingCaseStep, ['meeting', {...meetingCaseStep[1], purpose: 'opinion'}]])
+        await record([
+          ...inquiryAppointmentSteps,
+          meetingCaseStep,
+          meetingCaseStep,
+          ['meeting', {...meetingCaseStep[1], purpose: 'opinion'}],
+        ])
         t.is((await submit(seriousReportStep)).status, 422)
         await record([...hearingCaseSteps().slice(2), seriousReportStep])
       },
@@ -221,7 +244,9 @@ export const rows: RuleTestRows = {
       async prove(t) {
         const {send, take, paper} = await (await decidingOffice(t)).minor()
         for (const [name, value] of Object.entries({penalty: 'ไล่ออก', section: '', cutPercent: '5', cutMonths: '4'}))
-          t.deepEqual(listInvalidFields(await send('penalty-ordered', {...salaryDeductionInput, [name]: value})), [name])
+          t.deepEqual(listInvalidFields(await send('penalty-ordered', {...salaryDeductionInput, [name]: value})), [
+            name,
+          ])
         await take('penalty-ordered', salaryDeductionInput)
         t.regex(await paper(), /1,130/)
       },

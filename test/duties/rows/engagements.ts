@@ -1,9 +1,9 @@
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {approveInput, planItemInput, setUpAuditPlanning, postAccepted} from '../../support/audit/audit-plans.ts'
-import {asChiefAuditor, addFormerTreasuryPosting, engagementStartedOnPaper} from '../../support/audit/duties.ts'
+import {approveInput, planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
+import {addFormerTreasuryPosting, asChiefAuditor, engagementStartedOnPaper} from '../../support/audit/duties.ts'
 import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork, insertTestWorkingPaper, writeFixture} from '../../support/audit/findings.ts'
+import {insertTestWorkingPaper, setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
 import type {DeadlineRow, RuleTestRows} from '../row.ts'
 
@@ -15,7 +15,11 @@ const referral = (name: string, kind: string, dueOn: string): DeadlineRow => ({
   rule: `comptroller-general/${name}`,
   async arrange(t) {
     const office = await setUpAuditInFieldwork(t)
-    await postAccepted(t, office.chief, `${office.address}/referrals/new`, {kind, particulars: 'รายละเอียด', arisesOn: today})
+    await postAccepted(t, office.chief, `${office.address}/referrals/new`, {
+      kind,
+      particulars: 'รายละเอียด',
+      arisesOn: today,
+    })
     return {...asChiefAuditor(t, office), dueOn, perform: (settledOn, form) => form.send({settledOn})}
   },
 })
@@ -73,7 +77,10 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/impairments-disclosed',
       async arrange(t) {
         const office = await setUpAuditInFieldwork(t)
-        await postAccepted(t, office.chief, `${office.address}/team/impairments`, {what: 'ญาติเป็นคู่สัญญา', declaredOn: today})
+        await postAccepted(t, office.chief, `${office.address}/team/impairments`, {
+          what: 'ญาติเป็นคู่สัญญา',
+          declaredOn: today,
+        })
         return {
           ...asChiefAuditor(t, office),
           resolve: (form) => form.send({safeguard: 'ให้ผู้อื่นสอบทาน', disclosureLetter: 'มห 1/1'}),

@@ -1,18 +1,28 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, submitWithScan, scan} from '../../support/audit/audit-paper.ts'
+import {approvedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
-import {asChiefAuditor, evidenceUploads, importFindings, treasury, verificationInput} from '../../support/audit/duties.ts'
+import {
+  asChiefAuditor,
+  evidenceUploads,
+  importFindings,
+  treasury,
+  verificationInput,
+} from '../../support/audit/duties.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
-import {externalFindingInput} from '../../support/others.ts'
+import {externalFindingInput} from '../../support/external-findings.ts'
 import type {RuleTestRows} from '../row.ts'
 
 /** A demand of the Auditor General that was received on 5 January 2027. */
 async function demand(t: ExecutionContext) {
   const office = await auditOffice(t)
-  const fields = externalFindingInput(office.id(treasury), {source: 'auditor-general', receivedOn: '5/1/2570', replyDueOn: ''})
+  const fields = externalFindingInput(office.id(treasury), {
+    source: 'auditor-general',
+    receivedOn: '5/1/2570',
+    replyDueOn: '',
+  })
   return {...asChiefAuditor(t, office), finding: await postAccepted(t, office.chief, '/audit/findings/others', fields)}
 }
 
@@ -102,7 +112,12 @@ export const rows: RuleTestRows = {
         const office = await setUpAuditInFieldwork(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
         const {owner, form} = asChiefAuditor(t, office)
         const finding = await office.add({cause: ''})
-        await postAccepted(t, office.chief, `${office.address}/meetings`, auditMeetingInput({kind: 'closing', heldOn: '10/1/2570'}))
+        await postAccepted(
+          t,
+          office.chief,
+          `${office.address}/meetings`,
+          auditMeetingInput({kind: 'closing', heldOn: '10/1/2570'}),
+        )
         const draft = {onDay: '15/1/2570', letter: 'มห 1/3', responseDueOn: '14/2/2570'}
         t.is((await submitWithScan(owner, `${office.address}/draft-report`, draft, [])).status, 409)
         await form(`${finding}/edit`).send({cause: 'ไม่ทราบระเบียบ'})

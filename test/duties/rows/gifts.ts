@@ -5,7 +5,7 @@ import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {signer} from '../../support/moving-in/case.ts'
-import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {createLinkedForm} from '../linked-form.ts'
 import type {RuleTestRows} from '../row.ts'
 
@@ -35,7 +35,11 @@ async function promotion(t: ExecutionContext) {
     await addOrderLine(
       tx,
       id,
-      orderLineInput(accused.officialId, {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'}),
+      orderLineInput(accused.officialId, {
+        toPositionTitle: 'ผู้อำนวยการกอง',
+        toPositionType: 'อำนวยการ',
+        toPositionLevel: 'ต้น',
+      }),
     )
     await putRecordedOrderInForce(tx, deps, id, {version: 1})
     await applyOrder(tx, id)

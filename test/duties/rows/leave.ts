@@ -1,4 +1,4 @@
-import {officialLeavePath, leavesPath} from '#modules/personnel/leave/leave.ts'
+import {leavesPath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {leaveOffice} from '../../support/personnel/leave.ts'
 import type {BreachRow, EnforcedRow, RuleTestRows} from '../row.ts'
 import {checkAndListRuleResults} from '../scenarios.ts'

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {electronicControls} from '#modules/committee/meeting/meeting.ts'
 import {confirmWithCorrections, meetingWithClock} from '../../support/committee/meeting-room.ts'
-import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {absentFromItemInput, proceedingsRowInput} from '../../support/committee/proceedings.ts'
 import type {RuleTestRows} from '../row.ts'
 import {checkAndListRuleResults, setToday} from '../scenarios.ts'
@@ -82,7 +82,10 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await decided(t)
         await office.correctItem({parties: interested})
-        return {...office, resolve: (form) => form.send(absentFromItemInput(office.items[0], office.members[2], 'party'))}
+        return {
+          ...office,
+          resolve: (form) => form.send(absentFromItemInput(office.items[0], office.members[2], 'party')),
+        }
       },
     },
     {
@@ -90,7 +93,10 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await decided(t, {there: 3})
         await office.correctItem({recusedId: office.members[2]!.id, ground: 'kin'})
-        const everybodyCame = Object.assign({}, ...office.members.map(({id}) => proceedingsRowInput(id, {attendance: 'room'})))
+        const everybodyCame = Object.assign(
+          {},
+          ...office.members.map(({id}) => proceedingsRowInput(id, {attendance: 'room'})),
+        )
         return {...office, resolve: (form) => form.send(everybodyCame)}
       },
     },

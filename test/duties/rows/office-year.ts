@@ -79,7 +79,9 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const {deps, hr: owner, year} = await dutyOffice(t)
         const {id} = await year('ethics')
-        await createLinkedForm(t, owner, `/duties/ethics/years/${id}/responsible`).send({responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+        await createLinkedForm(t, owner, `/duties/ethics/years/${id}/responsible`).send({
+          responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล',
+        })
         return {deps, owner, dueOn: '2027-10-31', perform: (sentOn, form) => form.send({sentOn, letter: 'มห 0017/9'})}
       },
     },

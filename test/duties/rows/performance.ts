@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
-import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {loadOfficialAppraisal, provinceName} from '../../support/performance/appraisals.ts'
 import {paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
@@ -14,7 +14,9 @@ async function halfSignedAgreement(t: ExecutionContext): Promise<OutstandingDuty
   const owner = office.hr.client
   const path = await office.drafted({kind: 'ministry.province', unitId: office.id(provinceName)})
   await postExpectingRedirect(t, owner, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '100'})
-  const request = await postExpectingRedirect(t, owner, `${path}/proposal`, {version: String((await office.pageVersion(path)).version)})
+  const request = await postExpectingRedirect(t, owner, `${path}/proposal`, {
+    version: String((await office.pageVersion(path)).version),
+  })
   t.is((await signRequestOnScreen(office, office.governor, request, {outcome: 'sign'})).status, 303)
   return {
     deps: office.deps,
@@ -74,7 +76,11 @@ export const rows: RuleTestRows = {
         await announce()
         await importScore(t, hr, createLinkedForm(t, hr, `${path}/paper-scores`), '2027-04-20')
         t.like(await row(), {startsOn: '2026-10-01', endsOn: '2027-03-31'})
-        t.like((await loadOfficialAppraisal(deps, official.id)).form, {grade: 'ดีเด่น', resultsWeight: 8000, behaviourWeight: 2000})
+        t.like((await loadOfficialAppraisal(deps, official.id)).form, {
+          grade: 'ดีเด่น',
+          resultsWeight: 8000,
+          behaviourWeight: 2000,
+        })
       },
     },
   ],

@@ -43,7 +43,9 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
         // A changed order entry may refer to another position, so HR must state again whether the position belongs to
         // the provincial administration.
         const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
-        await createLinkedForm(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({administration: 'provincial'})
+        await createLinkedForm(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({
+          administration: 'provincial',
+        })
       },
     }
   },

@@ -85,7 +85,9 @@ export const rows: RuleTestRows = {
   breaches: [
     afterCorrection('pay-rise-eligibility', ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'})),
     afterCorrection('pay-rise-times-absent', ({correctLeave}) => correctLeave({lateTimes: '19'})),
-    afterCorrection('pay-rise-suspension-and-sentence', ({hr, people}) => postOfficialCorrection(hr, people.เอก.id, suspension)),
+    afterCorrection('pay-rise-suspension-and-sentence', ({hr, people}) =>
+      postOfficialCorrection(hr, people.เอก.id, suspension),
+    ),
     afterCorrection('pay-rise-arithmetic', ({hr, people}) =>
       postOfficialCorrection(hr, people.เอก.id, salarySince('28500', '1/2/2570')),
     ),

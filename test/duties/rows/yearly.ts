@@ -1,8 +1,17 @@
 import type {ExecutionContext} from 'ava'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
-import {approveCharter, concludeWithOverallResult, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {
+  approveCharter,
+  concludeWithOverallResult,
+  enterPastAssessment,
+  yearlyOffice,
+} from '../../support/audit/yearly-duties.ts'
+import {
+  submitAllPracticeScores,
+  submitAssessmentConclusion,
+  submitPracticeForm,
+} from '../../support/quality/assessments.ts'
+import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
 import {createLinkedForm} from '../linked-form.ts'
@@ -14,11 +23,19 @@ const secondDueOn = '2028-09-30'
 /** Starts an external quality assessment whose scores are entered by the chief audit executive. */
 async function runningAssessment(t: ExecutionContext) {
   const office = await yearlyOffice(t)
-  const assessment = await postAccepted(t, office.chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  const assessment = await postAccepted(
+    t,
+    office.chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general'}),
+  )
   await postAccepted(t, office.chief, `${assessment}/start`)
   async function select(fields: Record<string, string | string[]> = {}) {
     const page = await postAccepted(t, office.chief, assessorsUrl, assessorInput(fields))
-    const {status} = await office.owner.post(`${assessment}/assessors`, assessorAppointmentInput(page.split('/').at(-1) ?? ''))
+    const {status} = await office.owner.post(
+      `${assessment}/assessors`,
+      assessorAppointmentInput(page.split('/').at(-1) ?? ''),
+    )
     return {page, status}
   }
   return {...office, assessment, select}

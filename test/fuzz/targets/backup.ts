@@ -9,10 +9,10 @@ import {Readable} from 'node:stream'
 import {sql} from 'kysely'
 import {migrate, openDatabase, pendingMigrations} from '#core'
 import {fixedInstantClock} from '#lib'
-import {checkBackup, decodeBackupValue, makeBackup, type BackupChunk} from '#services/backup/backup.ts'
-import {verifyRestorable, classifyRestoreError} from '#services/backup/restore.ts'
+import {type BackupChunk, checkBackup, decodeBackupValue, makeBackup} from '#services/backup/backup.ts'
+import {classifyRestoreError, verifyRestorable} from '#services/backup/restore.ts'
 import {readEncryptedBackup, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
-import {mutateText, createFileMutator} from '../mutate.ts'
+import {createFileMutator, mutateText} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'
 
 // Makes the salt constant in this thread, because a seed would otherwise not reproduce the same file.
@@ -33,7 +33,11 @@ async function smallBackup(folder: string) {
     {db, keys, clock: fixedInstantClock('2027-01-15', '2027-01-15T03:00:00.000Z')},
     join(folder, 'good'),
   )
-  return {db, pieces: await Array.fromAsync(readEncryptedBackup(file, keys)), damaged: await createFileMutator(readFileSync(file))}
+  return {
+    db,
+    pieces: await Array.fromAsync(readEncryptedBackup(file, keys)),
+    damaged: await createFileMutator(readFileSync(file)),
+  }
 }
 
 let good: Awaited<ReturnType<typeof smallBackup>>
@@ -64,7 +68,8 @@ export const target: FuzzTarget = {
     }
     const pieces = await Array.fromAsync(readEncryptedBackup(file, keys))
     deepEqual(pieces, written)
-    for (const text of pieces.slice(1)) for (const row of (JSON.parse(text) as BackupChunk).rows) row.map(decodeBackupValue)
+    for (const text of pieces.slice(1))
+      for (const row of (JSON.parse(text) as BackupChunk).rows) row.map(decodeBackupValue)
     return true
   },
 }

@@ -3,8 +3,8 @@
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {cleanUploads} from '#services/files/clean/index.ts'
+import {jpeg, m4a, maker, mp3, packedObject, pdf, png, riff} from '../../support/files-with-metadata.ts'
 import {buildTestZip} from '../../support/formats/zip.ts'
-import {jpeg, m4a, maker, mp3, packedObject, pdf, png, riff} from '../../support/telling-files.ts'
 import {createFileMutator} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'
 

@@ -2,8 +2,16 @@
 // passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
-import {leafText, calculateLeavesRoot} from '#services/seals/leaves.ts'
-import {noPreviousSealHash, parseSealReference, type Seal, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
+import {calculateLeavesRoot, leafText} from '#services/seals/leaves.ts'
+import {
+  noPreviousSealHash,
+  parseSealReference,
+  type Seal,
+  sealHash,
+  sealLine,
+  sealText,
+  signSeal,
+} from '#services/seals/seal.ts'
 import {thaiDigits} from '#thai'
 import {mutateText} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'

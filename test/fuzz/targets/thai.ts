@@ -25,7 +25,15 @@ const texts = [
 
 const readers = [
   ...[thai.cleanLines, thai.cleanProse, thai.typedBlocks, thai.numberKey, thai.listPhoneNumbers, thai.readPersonName],
-  ...[thai.splitTitle, thai.nameWithoutTitle, thai.searchText, thai.listSpellingVariants, thai.sortKey, sanitiseFileName, parseSearchQuery],
+  ...[
+    thai.splitTitle,
+    thai.nameWithoutTitle,
+    thai.searchText,
+    thai.listSpellingVariants,
+    thai.sortKey,
+    sanitiseFileName,
+    parseSearchQuery,
+  ],
 ]
 
 /** The maximum length of a spreadsheet cell. */

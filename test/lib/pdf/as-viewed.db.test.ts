@@ -6,7 +6,7 @@ import {bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/p
 import {withoutLayers} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
 import {getPdfEntry, readPdfString} from '#lib/pdf/objects.ts'
-import {finishPdfDocument, createPdfKitDocument, paginateBlocks} from '#lib/pdf/typeset.ts'
+import {createPdfKitDocument, finishPdfDocument, paginateBlocks} from '#lib/pdf/typeset.ts'
 import {isWindows} from '../../support/folder.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
@@ -100,7 +100,9 @@ quick(test)('an encrypted stream without a declared length is not truncated, wha
   const sheet = createPdfKitDocument({ownerPassword: 'owner', compress: false})
   // About one encrypted stream in 256 ends in a carriage return.
   for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
-  const file = (await finishPdfDocument(sheet.addPage())).toString('latin1').replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
+  const file = (await finishPdfDocument(sheet.addPage()))
+    .toString('latin1')
+    .replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
   t.regex(file, /Absent/)
   const {context} = await loadPdf(Buffer.from(file, 'latin1'))
   t.is(context.enumerateIndirectObjects().filter(([, object]) => readPdfString(object) === 'the end').length, 1000)
@@ -149,23 +151,26 @@ quick(test)(
   },
 )
 
-withPoppler('highlights, ink and shapes without an appearance stream are drawn as a PDF viewer draws them', async (t) => {
-  const QuadPoints = [60, 720, 380, 720, 60, 695, 380, 695]
-  const points = [70, 500, 200, 650, 350, 520]
-  const marks = [
-    {Subtype: 'Highlight', QuadPoints, C: [1, 1, 0]},
-    {Subtype: 'StrikeOut', QuadPoints},
-    {Subtype: 'Ink', InkList: [points]},
-    {Subtype: 'Line', L: points.slice(0, 4), LE: ['None', 'OpenArrow']},
-    {Subtype: 'Polygon', Vertices: points, IC: [0, 1, 0]},
-    {Subtype: 'Square'},
-    {Subtype: 'Circle', IC: [0.5], CA: 0.5},
-  ]
-  const files = marks.map((mark) =>
-    fileOf({annotations: [{Rect: [50, 480, 390, 730], C: [1, 0, 0], BS: {W: 3}, ...mark}]}),
-  )
-  await looksAlike(t, await Promise.all(files), 0.1)
-})
+withPoppler(
+  'highlights, ink and shapes without an appearance stream are drawn as a PDF viewer draws them',
+  async (t) => {
+    const QuadPoints = [60, 720, 380, 720, 60, 695, 380, 695]
+    const points = [70, 500, 200, 650, 350, 520]
+    const marks = [
+      {Subtype: 'Highlight', QuadPoints, C: [1, 1, 0]},
+      {Subtype: 'StrikeOut', QuadPoints},
+      {Subtype: 'Ink', InkList: [points]},
+      {Subtype: 'Line', L: points.slice(0, 4), LE: ['None', 'OpenArrow']},
+      {Subtype: 'Polygon', Vertices: points, IC: [0, 1, 0]},
+      {Subtype: 'Square'},
+      {Subtype: 'Circle', IC: [0.5], CA: 0.5},
+    ]
+    const files = marks.map((mark) =>
+      fileOf({annotations: [{Rect: [50, 480, 390, 730], C: [1, 0, 0], BS: {W: 3}, ...mark}]}),
+    )
+    await looksAlike(t, await Promise.all(files), 0.1)
+  },
+)
 
 test('a PDF that cannot be reproduced faithfully is flagged, and does not make the merge fail', async (t) => {
   const annotated = (more: object) => fileOf({annotations: [{Rect: [60, 600, 200, 620], ...more}]})
@@ -220,33 +225,38 @@ withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merg
   await looksAlike(t, [...(await lockedFiles(t)), await layered('A'), await layered('B')], 0.02)
 })
 
-quick(test)('an EMC inside a string, comment or image does not end a hidden layer, and content outside the layer is kept', (t) => {
-  const hidden = new Set(['L 1'])
-  const piece = fc.constantFrom(
-    'BT (word EMC \\) (EMC)) Tj ET',
-    'BT[(word)-3<454d43>]TJ 1 2(word)" ET',
-    '% EMC (\nq',
-    '/Span<</ActualText(word)/A true>>BDC EMC',
-    'BI /W 9 ID (EI \xff EMC word\nEI',
-    '/word Do',
-  )
-  const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
-  fc.assert(
-    fc.property(pieces, pieces, (inside, outside) => {
-      const {content, movesText} = withoutLayers(`${outside} /OC /L#201 BDC ${inside} EMC ${outside}`, hidden)
-      t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
-      t.notRegex(content.slice(outside.length, -outside.length), /word/)
-    }),
-    {seed: 1},
-  )
-  t.true(withoutLayers('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
-})
+quick(test)(
+  'an EMC inside a string, comment or image does not end a hidden layer, and content outside the layer is kept',
+  (t) => {
+    const hidden = new Set(['L 1'])
+    const piece = fc.constantFrom(
+      'BT (word EMC \\) (EMC)) Tj ET',
+      'BT[(word)-3<454d43>]TJ 1 2(word)" ET',
+      '% EMC (\nq',
+      '/Span<</ActualText(word)/A true>>BDC EMC',
+      'BI /W 9 ID (EI \xff EMC word\nEI',
+      '/word Do',
+    )
+    const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
+    fc.assert(
+      fc.property(pieces, pieces, (inside, outside) => {
+        const {content, movesText} = withoutLayers(`${outside} /OC /L#201 BDC ${inside} EMC ${outside}`, hidden)
+        t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
+        t.notRegex(content.slice(outside.length, -outside.length), /word/)
+      }),
+      {seed: 1},
+    )
+    t.true(withoutLayers('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
+  },
+)
 
 quick(test)(
   'symbols that Sarabun lacks are rendered in text, footer and stamp, and a character in no font is shown as its code point',
   async (t) => {
     const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
-    const [page = ''] = await extractPdfPages(await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}))
+    const [page = ''] = await extractPdfPages(
+      await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}),
+    )
     t.regex(page.replace(/\s/g, ''), /^✓●➢✓•✔☑\[U\+4E2D\]①.*☒/)
   },
 )

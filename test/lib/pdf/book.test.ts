@@ -4,8 +4,8 @@ import test from 'ava'
 import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {type Book, bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/pdf'
-import {wrapPdfText, createPdfKitDocument, measureTextWidth} from '#lib/pdf/typeset.ts'
-import {extractPdfPages, buildTestPdf} from '../../support/formats/pdf.ts'
+import {createPdfKitDocument, measureTextWidth, wrapPdfText} from '#lib/pdf/typeset.ts'
+import {buildTestPdf, extractPdfPages} from '../../support/formats/pdf.ts'
 import {slow} from '../../support/marks.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const

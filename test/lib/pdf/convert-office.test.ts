@@ -8,7 +8,14 @@ import {convertToPdf, missingOfficeParts} from '#lib/pdf'
 import {toLibreOfficeFormat} from '#lib/pdf/convert-formats.ts'
 import {prepareForConversion} from '#lib/pdf/convert-source.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {dateCellWithFormat, saveWithLibreOffice, slidesXml, wordWithTrackedChange, buildTestWordFile, buildOneColumnWorkbook} from '../../support/formats/office.ts'
+import {
+  buildOneColumnWorkbook,
+  buildTestWordFile,
+  dateCellWithFormat,
+  saveWithLibreOffice,
+  slidesXml,
+  wordWithTrackedChange,
+} from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
 
@@ -21,25 +28,34 @@ async function converted(bytes: Buffer, extension: string) {
 const printed = async (bytes: Buffer, extension: string) =>
   (await extractPdfPages(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
 
-inLibreOffice(test)('a workbook converted to PDF shows Thai dates and cached formula results, and omits hidden sheets', async (t) => {
-  t.timeout(240_000)
-  const days = {
-    'm/d/yy': '3/1/2027',
-    '[$-th-TH,107]d mmmm yyyy;@': '3มกราคม2570',
-    '[$-th-TH,D07]d mmm yy': '๓ม.ค.๗๐',
-    '[$-,107]d/m/yyyy': '3/1/2570',
-    '[$-D07041E]d/m/yyyy': '๓/๑/๒๕๗๐',
-    'd mmmm "พ.ศ." bbbb': '3มกราคมพ.ศ.2570',
-    '[$-41E]d mmm bb;@': '3ม.ค.70',
-    'ว ดดดด ปปปป': '๓มกราคม๒๕๗๐',
-    '[$-en-US]d mmm yyyy': '3Jan2027',
-    '[Blue]#,##0 "bbl"': '46,390bbl',
-  }
-  const cells = [dateCellWithFormat('[$-x-sysdate]dddd, mmmm dd, yyyy'), {...dateCellWithFormat('d/m/yyyy'), f: 'TODAY()'}]
-  const pages = await printed(buildOneColumnWorkbook([...cells, ...Object.keys(days).map(dateCellWithFormat)]), 'xlsx')
-  const expected = ['วันอาทิตย์ที่3มกราคมพ.ศ.2570', '3/1/2027', ...Object.values(days)]
-  t.deepEqual(pages.join().split('\n').sort(), expected.sort())
-})
+inLibreOffice(test)(
+  'a workbook converted to PDF shows Thai dates and cached formula results, and omits hidden sheets',
+  async (t) => {
+    t.timeout(240_000)
+    const days = {
+      'm/d/yy': '3/1/2027',
+      '[$-th-TH,107]d mmmm yyyy;@': '3มกราคม2570',
+      '[$-th-TH,D07]d mmm yy': '๓ม.ค.๗๐',
+      '[$-,107]d/m/yyyy': '3/1/2570',
+      '[$-D07041E]d/m/yyyy': '๓/๑/๒๕๗๐',
+      'd mmmm "พ.ศ." bbbb': '3มกราคมพ.ศ.2570',
+      '[$-41E]d mmm bb;@': '3ม.ค.70',
+      'ว ดดดด ปปปป': '๓มกราคม๒๕๗๐',
+      '[$-en-US]d mmm yyyy': '3Jan2027',
+      '[Blue]#,##0 "bbl"': '46,390bbl',
+    }
+    const cells = [
+      dateCellWithFormat('[$-x-sysdate]dddd, mmmm dd, yyyy'),
+      {...dateCellWithFormat('d/m/yyyy'), f: 'TODAY()'},
+    ]
+    const pages = await printed(
+      buildOneColumnWorkbook([...cells, ...Object.keys(days).map(dateCellWithFormat)]),
+      'xlsx',
+    )
+    const expected = ['วันอาทิตย์ที่3มกราคมพ.ศ.2570', '3/1/2027', ...Object.values(days)]
+    t.deepEqual(pages.join().split('\n').sort(), expected.sort())
+  },
+)
 
 inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when converted to PDF', async (t) => {
   t.timeout(240_000)
@@ -47,7 +63,9 @@ inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when co
   const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
   const line = (font: string) => new TextRun({text, font, size: 32, break: 1})
   const page = (font: string) => new Paragraph({children: [line(font), line(font)], pageBreakBefore: true})
-  const pdf = await getDocumentProxy(await converted(await buildTestWordFile(...Object.keys(lineHeights).map(page)), 'docx'))
+  const pdf = await getDocumentProxy(
+    await converted(await buildTestWordFile(...Object.keys(lineHeights).map(page)), 'docx'),
+  )
   for (const [at, height] of Object.values(lineHeights).entries()) {
     const {items} = await (await pdf.getPage(at + 1)).getTextContent()
     const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
@@ -59,17 +77,28 @@ inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when co
   }
 })
 
-inLibreOffice(test)('slides, WebP images and legacy Office files are converted to PDF, and a corrupt file fails', async (t) => {
-  t.timeout(480_000)
-  const folder = tempFolder(t)
-  t.deepEqual(await missingOfficeParts('soffice'), [])
-  for (const kind of ['pptx', 'ppt'])
-    t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', kind), kind), ['First', 'Last'])
-  t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', 'webp'), 'webp'), [''])
-  t.deepEqual(await printed(saveWithLibreOffice(folder, await buildTestWordFile(new Paragraph('รายงาน')), 'docx', 'doc'), 'doc'), ['รายงาน'])
-  t.deepEqual(await printed(buildOneColumnWorkbook([dateCellWithFormat('[$-107041E]d/m/yyyy')], 40, 'xls'), 'xls'), ['3/1/2570'])
-  for (const kind of ['doc', 'webp']) t.is(await convertToPdf('soffice', Buffer.from('mere text'), kind), 'failed')
-})
+inLibreOffice(test)(
+  'slides, WebP images and legacy Office files are converted to PDF, and a corrupt file fails',
+  async (t) => {
+    t.timeout(480_000)
+    const folder = tempFolder(t)
+    t.deepEqual(await missingOfficeParts('soffice'), [])
+    for (const kind of ['pptx', 'ppt'])
+      t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', kind), kind), ['First', 'Last'])
+    t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', 'webp'), 'webp'), [''])
+    t.deepEqual(
+      await printed(
+        saveWithLibreOffice(folder, await buildTestWordFile(new Paragraph('รายงาน')), 'docx', 'doc'),
+        'doc',
+      ),
+      ['รายงาน'],
+    )
+    t.deepEqual(await printed(buildOneColumnWorkbook([dateCellWithFormat('[$-107041E]d/m/yyyy')], 40, 'xls'), 'xls'), [
+      '3/1/2570',
+    ])
+    for (const kind of ['doc', 'webp']) t.is(await convertToPdf('soffice', Buffer.from('mere text'), kind), 'failed')
+  },
+)
 
 test('a file with tracked changes, or with a number format that cannot be rewritten, is not converted', async (t) => {
   t.is(await prepareForConversion(await wordWithTrackedChange(), 'docx'), null)

@@ -12,16 +12,16 @@ import {conversionProfile} from '#lib/pdf/convert-profile.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {
   addRelationship,
+  buildOdfFile,
   contentXml,
   editZipParts,
   embeddedPictureWidth,
   filesWithLinkedPicture,
   odfFrame,
   odfImage,
-  odfXml,
-  buildOdfFile,
   odfParagraph,
   odfSheet,
+  odfXml,
   squarePicture,
   svgWithLinkedImage,
   textWithBackground,
@@ -155,32 +155,35 @@ inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture',
   t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedPictureWidth))
 })
 
-inLibreOffice(test)('linked sections, include fields and formulas read no external file or URL during conversion', async (t) => {
-  const {folder, picture, table, url, convert} = await linkTargets(t)
-  const sections = [table, url].map(
-    (address, at) =>
-      `<text:section text:name="s${at}"><text:section-source xlink:href="${address}"/>${odfParagraph()}</text:section>`,
-  )
-  t.regex(await textIn(await convert('section.odt', await buildOdfFile('text', sections.join('')))), /Own words/)
-  const fields = [`INCLUDEPICTURE "${picture}" \\d`, `INCLUDETEXT "${table}"`].map(
-    (code) => `<w:fldSimple w:instr='${code}'><w:r><w:t>Saved</w:t></w:r></w:fldSimple>`,
-  )
-  const word = await editZipParts(await wordWithPicture(), {
-    'word/document.xml': (xml) => xml.replace('</w:p>', `${fields.join('')}$&`),
-  })
-  t.regex(await textIn(await convert('fields.docx', word)), /Own words/)
-  const formulas = [
-    `['${table}'#$Sheet1.A1]`,
-    `INDIRECT("'${table}'#$Sheet1.A1")`,
-    `COM.MICROSOFT.WEBSERVICE("${table}")`,
-    `DDE("soffice";"${table}";"A1")`,
-  ]
-  const sheets = formulas.map((formula) => odfSheet('', `table:formula="of:=${formula.replaceAll('"', '&quot;')}"`))
-  const workbook = await buildOdfFile('spreadsheet', sheets.join(''))
-  t.true(Buffer.isBuffer(await convert('formulas.ods', workbook)))
-  for (const to of ['xls', 'xlsx'])
-    t.true(Buffer.isBuffer(await convert(`formulas.${to}`, saveWithLibreOffice(folder, workbook, 'ods', to))))
-})
+inLibreOffice(test)(
+  'linked sections, include fields and formulas read no external file or URL during conversion',
+  async (t) => {
+    const {folder, picture, table, url, convert} = await linkTargets(t)
+    const sections = [table, url].map(
+      (address, at) =>
+        `<text:section text:name="s${at}"><text:section-source xlink:href="${address}"/>${odfParagraph()}</text:section>`,
+    )
+    t.regex(await textIn(await convert('section.odt', await buildOdfFile('text', sections.join('')))), /Own words/)
+    const fields = [`INCLUDEPICTURE "${picture}" \\d`, `INCLUDETEXT "${table}"`].map(
+      (code) => `<w:fldSimple w:instr='${code}'><w:r><w:t>Saved</w:t></w:r></w:fldSimple>`,
+    )
+    const word = await editZipParts(await wordWithPicture(), {
+      'word/document.xml': (xml) => xml.replace('</w:p>', `${fields.join('')}$&`),
+    })
+    t.regex(await textIn(await convert('fields.docx', word)), /Own words/)
+    const formulas = [
+      `['${table}'#$Sheet1.A1]`,
+      `INDIRECT("'${table}'#$Sheet1.A1")`,
+      `COM.MICROSOFT.WEBSERVICE("${table}")`,
+      `DDE("soffice";"${table}";"A1")`,
+    ]
+    const sheets = formulas.map((formula) => odfSheet('', `table:formula="of:=${formula.replaceAll('"', '&quot;')}"`))
+    const workbook = await buildOdfFile('spreadsheet', sheets.join(''))
+    t.true(Buffer.isBuffer(await convert('formulas.ods', workbook)))
+    for (const to of ['xls', 'xlsx'])
+      t.true(Buffer.isBuffer(await convert(`formulas.${to}`, saveWithLibreOffice(folder, workbook, 'ods', to))))
+  },
+)
 
 inLibreOffice(test)(
   'a file with a hyperlink, a template, a picture and a chart is converted to PDF from every format',
@@ -198,7 +201,12 @@ inLibreOffice(test)(
     )
     const frames = odfImage('Pictures/own.png') + odfFrame('<draw:object xlink:href="./Object 1"/>') + hyperlink
     const files = await inMicrosoftFormats(folder, frames, options)
-    files['file.odt'] = saveWithLibreOffice(folder, await buildOdfFile('text', odfParagraph(frames), options), 'ott', 'odt')
+    files['file.odt'] = saveWithLibreOffice(
+      folder,
+      await buildOdfFile('text', odfParagraph(frames), options),
+      'ott',
+      'odt',
+    )
     files['file.ods'] = await buildOdfFile('spreadsheet', odfSheet(frames), options)
     files['file.docx'] = await editZipParts(files['file.docx']!, {
       'word/settings.xml': (xml) =>
@@ -219,27 +227,30 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)('Mukda’s LibreOffice profile alone prevents a URL request that the default profile makes', async (t) => {
-  const {folder, url, connections} = await linkTargets(t)
-  writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))
-  mkdirSync(join(folder, 'mukda/user'), {recursive: true})
-  writeFileSync(join(folder, 'mukda/user/registrymodifications.xcu'), conversionProfile)
-  const print = async (profile: string) => {
-    const options = [
-      `-env:UserInstallation=${pathToFileURL(join(folder, profile))}`,
-      '--headless',
-      '--convert-to',
-      'pdf',
-    ]
-    const env = {PATH: process.env.PATH, SystemRoot: process.env.SystemRoot, HOME: folder}
-    await promisify(execFile)('soffice', [...options, 'file.odt'], {cwd: folder, env})
-    return readFileSync(join(folder, 'file.pdf'))
-  }
-  t.regex(await textIn(await print('mukda')), /Own words/)
-  t.is(connections(), 0)
-  await print('default')
-  t.true(connections() > 0)
-})
+inLibreOffice(test)(
+  'Mukda’s LibreOffice profile alone prevents a URL request that the default profile makes',
+  async (t) => {
+    const {folder, url, connections} = await linkTargets(t)
+    writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))
+    mkdirSync(join(folder, 'mukda/user'), {recursive: true})
+    writeFileSync(join(folder, 'mukda/user/registrymodifications.xcu'), conversionProfile)
+    const print = async (profile: string) => {
+      const options = [
+        `-env:UserInstallation=${pathToFileURL(join(folder, profile))}`,
+        '--headless',
+        '--convert-to',
+        'pdf',
+      ]
+      const env = {PATH: process.env.PATH, SystemRoot: process.env.SystemRoot, HOME: folder}
+      await promisify(execFile)('soffice', [...options, 'file.odt'], {cwd: folder, env})
+      return readFileSync(join(folder, 'file.pdf'))
+    }
+    t.regex(await textIn(await print('mukda')), /Own words/)
+    t.is(connections(), 0)
+    await print('default')
+    t.true(connections() > 0)
+  },
+)
 
 test('without LibreOffice nothing is converted', async (t) => {
   t.is(await convertToPdf('no-such-libreoffice', sampleFileBytes.xlsx, 'xlsx'), 'missing')

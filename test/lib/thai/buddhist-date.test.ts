@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {addDays, formatDay, formatInstant, formatMonth, readThaiDate, thaiDigits} from '#thai'
 import {anyDay} from './days.ts'
-import {getParseError, translateToBothLanguages} from './said.ts'
+import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 const keyOf = (text: string) => getParseError(readThaiDate(text))?.key
 

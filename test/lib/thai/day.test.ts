@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {addDays, addMonths, addYears, bangkokDay, bangkokDateTime, daysBetween, isDay, weekdayOf} from '#thai'
+import {addDays, addMonths, addYears, bangkokDateTime, bangkokDay, daysBetween, isDay, weekdayOf} from '#thai'
 import {anyDay} from './days.ts'
 
 const plain = (day: string) => Temporal.PlainDate.from(day)

@@ -1,6 +1,14 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {addDays, addWorkingDays, buildHolidayCalendar, daysBetween, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
+import {
+  addDays,
+  addWorkingDays,
+  buildHolidayCalendar,
+  daysBetween,
+  isWorkingDay,
+  shippedCalendar,
+  weekdayOf,
+} from '#thai'
 
 const calendar = shippedCalendar()
 const empty = buildHolidayCalendar([], [2026, 2027])

@@ -1,10 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
-import {findPersonMentions, thaiDigits, redactMentions} from '#thai'
+import {findPersonMentions, redactMentions, thaiDigits} from '#thai'
 
 const nobody = {name: null, address: null, phone: null, email: null}
-const found = (text: string, person: Partial<PersonIdentifiers>) => findPersonMentions(text, {...nobody, ...person}).length > 0
+const found = (text: string, person: Partial<PersonIdentifiers>) =>
+  findPersonMentions(text, {...nobody, ...person}).length > 0
 
 test('a first name or surname is detected as a mention when its context shows that it is a name', (t) => {
   const name = 'นางบัวลา ผาสุข'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {formatBaht, readBaht, thaiDigits} from '#thai'
-import {getParseError, translateToBothLanguages} from './said.ts'
+import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 test('a baht amount in any common format is parsed into satang', (t) => {
   const written = {

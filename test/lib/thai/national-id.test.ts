@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {formatNationalId, isNationalId, maskNationalId, readNationalId, thaiDigits} from '#thai'
-import {getParseError, translateToBothLanguages} from './said.ts'
+import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 const valid = '1234567890121'
 const anyId = fc

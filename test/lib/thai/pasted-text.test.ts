@@ -8,10 +8,10 @@ import {
   cleanProse,
   cleanText,
   firstUncertainRow,
+  listSpellingVariants,
   printableText,
   searchText,
   typedBlocks,
-  listSpellingVariants,
 } from '#thai'
 
 const seeded = {numRuns: 300, seed: 11}

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {fullName, readPersonName} from '#thai'
-import {getParseError, translateToBothLanguages} from './said.ts'
+import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 test('a name may hold letters and marks of any script, spaces, full stops, hyphens, apostrophes and brackets', (t) => {
   for (const name of [
@@ -43,7 +43,10 @@ test('a name is not empty and begins with a letter', (t) => {
   for (const text of ['-', '.', '()', '-SUM(A)', '\u0e34กา']) {
     t.is(getParseError(readPersonName(text))?.key, 'person.name.noLetter', text)
   }
-  t.notThrows(() => [translateToBothLanguages({key: 'person.name.missing'}), translateToBothLanguages({key: 'person.name.noLetter'})])
+  t.notThrows(() => [
+    translateToBothLanguages({key: 'person.name.missing'}),
+    translateToBothLanguages({key: 'person.name.noLetter'}),
+  ])
 })
 
 test('a name is limited to 255 characters, not UTF-16 code units', (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {fullName, isSameName, readTitle, splitTitle, personTitles} from '#thai'
-import {getParseError, translateToBothLanguages} from './said.ts'
+import {fullName, isSameName, personTitles, readTitle, splitTitle} from '#thai'
+import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 test('all spellings and abbreviations of a personal title are normalised to one stored form', (t) => {
   const written: Record<string, string[]> = {

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
-import {insertTestEngagement, insertTestFinding, type AuditUnitIds} from '../../support/compliance/rule-subjects.ts'
-import {externalFindingInput} from '../../support/others.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {type AuditUnitIds, insertTestEngagement, insertTestFinding} from '../../support/compliance/rule-subjects.ts'
+import {externalFindingInput} from '../../support/external-findings.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 

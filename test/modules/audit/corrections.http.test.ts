@@ -1,15 +1,29 @@
 import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, submitWithScan, readPaperActs, scan, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
-import {idFromPath, giveOrdersInput, extractFormErrors, readPageJson, postAccepted, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {
+  approvedOnPaper,
+  auditUnitWithDraftPlan,
+  readPaperActs,
+  scan,
+  submitWithScan,
+} from '../../support/audit/audit-paper.ts'
+import {
+  extractFormErrors,
+  giveOrdersInput,
+  idFromPath,
+  postAccepted,
+  readPageJson,
+  returnInput,
+  takeNoteInput,
+} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, engagementWalkStages, loadEngagementState} from '../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {workingPaperOffice} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
 import {enterExistingAuditWork} from '../../support/moving-in/audit.ts'
-import {watchWrites} from '../../support/written.ts'
+import {watchWrites} from '../../support/trail-gaps.ts'
 
 test('a follow-up that is not the last one entered can be withdrawn, after a preview of the effects', async (t) => {
   const {auditor, contact, issued, rowOf} = await auditedAgency(t)
@@ -106,7 +120,10 @@ test('correcting the draft report’s date also changes its findings’ issue da
   const form = `${address}/correction`
   await resubmitForm(t, chief, form, {responseDueOn: '14/1/2570'}, 422)
   await resubmitForm(t, chief, form, {draftIssuedOn: '8/1/2569'}, 422)
-  t.regex(await resubmitForm(t, chief, form, {fieldworkEndedOn: '22/12/2569', confirmed: 'none'}, 409), /ต้องเสนอรายงาน.*22 ก/)
+  t.regex(
+    await resubmitForm(t, chief, form, {fieldworkEndedOn: '22/12/2569', confirmed: 'none'}, 409),
+    /ต้องเสนอรายงาน.*22 ก/,
+  )
   await resubmitForm(t, chief, form, {draftIssuedOn: '8/1/2570'})
   t.like(await rowOf(id), {issuedOn: '2027-01-08'})
   await resubmitForm(t, chief, `/audit/findings/${id}/follow-ups`, {onDay: '9/1/2570', words: 'โทรถาม'})
@@ -114,47 +131,54 @@ test('correcting the draft report’s date also changes its findings’ issue da
   await resubmitForm(t, chief, `${address}/mistake`, {}, 409)
 })
 
-onceOf(test)('mistakes can be corrected at every stage of an audit, and each correction has readable text in the history', async (t) => {
-  const office = await engagementOffice(t)
-  const {chief, auditor, engagement, deps} = office
-  const found = await watchWrites(deps)
-  const form = `${engagement}/correction`
-  for (const {state, come} of engagementWalkStages) {
-    await come(t, office)
-    if (state === 'notified') await resubmitForm(t, chief, form, {noticeLetter: 'ฉบับถูก', notifiedOn: '4/1/2570'})
-    if (state === 'response') await resubmitForm(t, chief, form, {draftLetter: 'ฉบับถูก', responseDueOn: '15/2/2570'})
-    if (state !== 'draft-report') continue
+onceOf(test)(
+  'mistakes can be corrected at every stage of an audit, and each correction has readable text in the history',
+  async (t) => {
+    const office = await engagementOffice(t)
+    const {chief, auditor, engagement, deps} = office
+    const found = await watchWrites(deps)
+    const form = `${engagement}/correction`
+    for (const {state, come} of engagementWalkStages) {
+      await come(t, office)
+      if (state === 'notified') await resubmitForm(t, chief, form, {noticeLetter: 'ฉบับถูก', notifiedOn: '4/1/2570'})
+      if (state === 'response') await resubmitForm(t, chief, form, {draftLetter: 'ฉบับถูก', responseDueOn: '15/2/2570'})
+      if (state !== 'draft-report') continue
+      await resubmitForm(t, chief, `${engagement}/mistake`)
+      await resubmitForm(t, chief, `${engagement}/mistake`, {}, 409)
+      await resubmitForm(t, chief, `${engagement}/fieldwork-end`)
+    }
+    for (const letter of ['notice/print', 'report/draft-letter']) {
+      t.regex((await chief.client.get(`${engagement}/${letter}`)).text, /ฉบับถูก/)
+      t.notRegex((await chief.client.get(`${engagement}/${letter}?edition=1`)).text, /ฉบับถูก/)
+    }
+    await resubmitForm(t, chief, form, {
+      title: 'ชื่อใหม่',
+      startedOn: '6/1/2570',
+      fieldworkEndedOn: '7/1/2570',
+      draftIssuedOn: '8/1/2570',
+    })
     await resubmitForm(t, chief, `${engagement}/mistake`)
-    await resubmitForm(t, chief, `${engagement}/mistake`, {}, 409)
-    await resubmitForm(t, chief, `${engagement}/fieldwork-end`)
-  }
-  for (const letter of ['notice/print', 'report/draft-letter']) {
-    t.regex((await chief.client.get(`${engagement}/${letter}`)).text, /ฉบับถูก/)
-    t.notRegex((await chief.client.get(`${engagement}/${letter}?edition=1`)).text, /ฉบับถูก/)
-  }
-  await resubmitForm(t, chief, form, {
-    title: 'ชื่อใหม่',
-    startedOn: '6/1/2570',
-    fieldworkEndedOn: '7/1/2570',
-    draftIssuedOn: '8/1/2570',
-  })
-  await resubmitForm(t, chief, `${engagement}/mistake`)
-  t.like(await loadEngagementState(office), {state: 'follow-up'})
-  for (const page of [`${engagement}/distribution`, `${engagement}/requests`]) {
-    const [first, ...others] = await listWithdrawalLinks(auditor, page)
-    await resubmitForm(t, auditor, first)
-    t.deepEqual(await listWithdrawalLinks(auditor, page), others)
-  }
-  const notice = await deps.db.selectFrom('distribution').select('id').where('paper', '=', 'notice').executeTakeFirst()
-  await resubmitForm(t, auditor, `${engagement}/distribution/notice/${notice?.id}/mistake`, {}, 409)
-  for (const link of await listWithdrawalLinks(chief, `${engagement}/team`))
-    if (link.includes('/members/')) await resubmitForm(t, chief, link, {}, 409)
-  const finding = `/audit/findings/${office.made.finding}`
-  await resubmitForm(t, chief, `${finding}/reopening`, {words: 'ปิดผิด'})
-  await resubmitForm(t, chief, (await listWithdrawalLinks(chief, finding))[0])
-  for (const end of ['revision', 'revision/removal']) await resubmitForm(t, chief, `${engagement}/report/${end}`)
-  t.deepEqual(found().unread, [])
-})
+    t.like(await loadEngagementState(office), {state: 'follow-up'})
+    for (const page of [`${engagement}/distribution`, `${engagement}/requests`]) {
+      const [first, ...others] = await listWithdrawalLinks(auditor, page)
+      await resubmitForm(t, auditor, first)
+      t.deepEqual(await listWithdrawalLinks(auditor, page), others)
+    }
+    const notice = await deps.db
+      .selectFrom('distribution')
+      .select('id')
+      .where('paper', '=', 'notice')
+      .executeTakeFirst()
+    await resubmitForm(t, auditor, `${engagement}/distribution/notice/${notice?.id}/mistake`, {}, 409)
+    for (const link of await listWithdrawalLinks(chief, `${engagement}/team`))
+      if (link.includes('/members/')) await resubmitForm(t, chief, link, {}, 409)
+    const finding = `/audit/findings/${office.made.finding}`
+    await resubmitForm(t, chief, `${finding}/reopening`, {words: 'ปิดผิด'})
+    await resubmitForm(t, chief, (await listWithdrawalLinks(chief, finding))[0])
+    for (const end of ['revision', 'revision/removal']) await resubmitForm(t, chief, `${engagement}/report/${end}`)
+    t.deepEqual(found().unread, [])
+  },
+)
 
 test('the governor’s orders stay in force until the amended report is decided, and both versions remain readable', async (t) => {
   const office = await engagementOffice(t)
@@ -164,12 +188,20 @@ test('the governor’s orders stay in force until the amended report is decided,
   const report = `${engagement}/report`
   const orders = async () => (await contact.client.get(`/audits/${idFromPath(engagement)}`)).text
   const decide = async (outcome: typeof giveOrdersInput) =>
-    postAccepted(t, governor, `${await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`, outcome)
+    postAccepted(
+      t,
+      governor,
+      `${await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
+      outcome,
+    )
   await resubmitForm(t, auditor, `${report}/revision`, {}, 403)
   await resubmitForm(t, chief, `${report}/revision/removal`, {}, 409)
   await resubmitForm(t, chief, (await readPageJson(chief, report)).revise)
   await resubmitForm(t, chief, `${report}/revision`, {}, 409)
-  await resubmitForm(t, chief, (await readPageJson(chief, report)).orders[0].edit, {agencyId: office.agency, what: 'ให้ทบทวนสัญญา'})
+  await resubmitForm(t, chief, (await readPageJson(chief, report)).orders[0].edit, {
+    agencyId: office.agency,
+    what: 'ให้ทบทวนสัญญา',
+  })
   await decide(returnInput)
   t.notRegex(await orders(), /ให้ทบทวนสัญญา/)
   t.regex(await orders(), /ให้เรียกเงินคืน/)

@@ -1,11 +1,11 @@
 // What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {readPageJson, postAccepted, returnInput} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson, returnInput} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
-import {externalFindingInput} from '../../support/others.ts'
+import {externalFindingInput} from '../../support/external-findings.ts'
 
 test('the English workbook of findings adds English agencies and severities, and can still be imported', async (t) => {
   const {auditor, agency} = await auditedAgency(t)

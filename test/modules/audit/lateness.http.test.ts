@@ -4,14 +4,15 @@ import {addDays} from '#thai'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {approveInput, idFromPath, planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {approveInput, idFromPath, planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {asChiefAuditor, evidenceUploads, importFindings, verificationInput} from '../../support/audit/duties.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
 
-const results = (deps: Deps, name: string) => checkAndListRuleResults({deps}, `comptroller-general/${name}`, {full: true})
+const results = (deps: Deps, name: string) =>
+  checkAndListRuleResults({deps}, `comptroller-general/${name}`, {full: true})
 const states = async (deps: Deps, name: string) =>
   (await results(deps, name)).map(({state, dueOn}) => `${state} ${dueOn}`)
 const followUp = 'finding-followed-up'
@@ -148,7 +149,11 @@ for (const [droppedOn, state] of [
     const office = await setUpOpenedEngagement(t)
     const {deps, chief, governor, plan, engagement} = office
     await writeFixture(deps, (db) =>
-      db.updateTable('engagement').set({fieldworkEndedOn: '2027-12-01'}).where('id', '=', idFromPath(engagement)).execute(),
+      db
+        .updateTable('engagement')
+        .set({fieldworkEndedOn: '2027-12-01'})
+        .where('id', '=', idFromPath(engagement))
+        .execute(),
     )
     async function amend(change: () => Promise<unknown>) {
       await postAccepted(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
@@ -157,7 +162,9 @@ for (const [droppedOn, state] of [
     }
     await amend(() => postAccepted(t, chief, `${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ'})))
     setToday(deps, droppedOn)
-    await amend(async () => postAccepted(t, chief, (await readPageJson(chief, plan)).items[1].edit.replace(/edit$/, 'removal')))
+    await amend(async () =>
+      postAccepted(t, chief, (await readPageJson(chief, plan)).items[1].edit.replace(/edit$/, 'removal')),
+    )
     t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
   })
 

@@ -1,7 +1,14 @@
 import test from 'ava'
 import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {approveInput, planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {
+  approveInput,
+  extractFormErrors,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+} from '../../support/audit/audit-plans.ts'
 import {auditableInput} from '../../support/audit/auditables.ts'
 import {quick} from '../../support/marks.ts'
 
@@ -41,7 +48,12 @@ test('auditors put several duties of the Provincial Office into the universe in 
 test('a duty that is already in the year’s audit universe is marked and not added again, even if it was entered by hand', async (t) => {
   const {auditor, id} = await auditOffice(t)
   const name = 'งานพัสดุของ สำนักงานจังหวัด'
-  await postAccepted(t, auditor, '/audit/universe', auditableInput(id('กลุ่มงานอำนวยการ'), {kind: 'duty', name, budgetSource: ''}))
+  await postAccepted(
+    t,
+    auditor,
+    '/audit/universe',
+    auditableInput(id('กลุ่มงานอำนวยการ'), {kind: 'duty', name, budgetSource: ''}),
+  )
   const marked = async () => (await fields(auditor)).flatMap(({options}) => options).filter(({fixed}) => fixed)
   t.deepEqual(
     (await marked()).map(({value, help}) => [value, help]),
@@ -61,7 +73,10 @@ test('adding duties is rejected with an empty selection, after the year’s plan
   const none = await auditor.client.post(page, {year: '2571', administration: 'administration-99'})
   t.is(none.status, 422)
   t.regex(extractFormErrors(none.text), /เลือกอย่างน้อยหนึ่งภารกิจ/)
-  t.regex(extractFormErrors((await auditor.client.post(`${page}?lang=en`, {year: '2571'})).text), /Choose at least one duty/)
+  t.regex(
+    extractFormErrors((await auditor.client.post(`${page}?lang=en`, {year: '2571'})).text),
+    /Choose at least one duty/,
+  )
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const one = {year: '2571', office: 'office-1'}
   for (const who of [governor, head]) t.true([403, 404].includes((await who.client.post(page, one)).status))

@@ -1,7 +1,13 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {approvedOnPaper, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
-import {approveInput, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {
+  approveInput,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+} from '../../support/audit/audit-plans.ts'
 
 type Office = Awaited<ReturnType<typeof setUpAuditPlanning>>
 

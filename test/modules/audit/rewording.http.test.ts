@@ -3,11 +3,20 @@ import {originalPath} from '#services/documents'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, submitLinkedForm, engagementWalkStages, today} from '../../support/audit/engagement-walk.ts'
+import {
+  approveInput,
+  extractFormErrors,
+  idFromPath,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+  takeNoteInput,
+} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, engagementWalkStages, submitLinkedForm, today} from '../../support/audit/engagement-walk.ts'
 import {findWordingEditorLink, rewordAs} from '../../support/audit/rewording.ts'
 import {readWordXml} from '../../support/formats/word.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'

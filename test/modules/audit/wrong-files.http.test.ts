@@ -1,8 +1,8 @@
 import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {submitWithScan, scan} from '../../support/audit/audit-paper.ts'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
-import {findingResponseInput, auditedAgency} from '../../support/audit/follow-up.ts'
+import {scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {auditedAgency, findingResponseInput} from '../../support/audit/follow-up.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 
 const files = [{...scan, field: 'files'}]

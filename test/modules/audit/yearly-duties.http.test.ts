@@ -4,12 +4,12 @@ import {runComplianceCheck} from '#modules/compliance'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {approveCharter, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 const ethics = 'comptroller-general/code-of-ethics-acknowledged'
@@ -59,7 +59,10 @@ test('a training record, including one from before the upgrade, counts for the y
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
   await deps.db.updateTable('auditorTraining').set({fiscalYear: null}).execute()
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
-  await createLinkedForm(t, owner, (await readPageJson(chief, auditorPage)).trainings[0].correction).send({fiscalYear: '2570', reason})
+  await createLinkedForm(t, owner, (await readPageJson(chief, auditorPage)).trainings[0].correction).send({
+    fiscalYear: '2570',
+    reason,
+  })
   t.deepEqual(await statesOf(deps, training, auditorId), ['late', 'due'])
 })
 
@@ -88,7 +91,10 @@ test('correcting a review changes its result and the date of the charter’s las
   setToday(deps, '2028-10-05')
   await createLinkedForm(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
   t.deepEqual(await statesOf(deps, rule), ['met', 'late', 'due'])
-  await createLinkedForm(t, owner, (await readPageJson(chief, charter)).reviews[0].correction).send({reviewedOn: '2028-09-05', reason})
+  await createLinkedForm(t, owner, (await readPageJson(chief, charter)).reviews[0].correction).send({
+    reviewedOn: '2028-09-05',
+    reason,
+  })
   t.deepEqual(await statesOf(deps, rule), ['met', 'met', 'due'])
   t.like(await deps.db.selectFrom('auditCharter').selectAll().execute(), [{reviewedOn: '2028-09-05'}])
 })
@@ -117,14 +123,23 @@ test('an external assessment that was 82 days late stays late, even before the r
 
 test('an assessment is checked as of its completion date, even if it is recorded late or an assessor is removed afterwards', async (t) => {
   const {deps, chief, owner} = await yearlyOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  const assessment = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general'}),
+  )
   const page = await postAccepted(t, chief, assessorsUrl, assessorInput())
   await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(page)))
   await createLinkedForm(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
   await postAccepted(t, chief, `${assessment}/start`)
   await submitAllPracticeScores(t, chief, assessment, '5')
   setToday(deps, '2027-05-15')
-  await createLinkedForm(t, owner, `${assessment}/conclusion`).send({verdict: 'ผ่าน', summary: 'ดี', completedOn: '2027-01-15'})
+  await createLinkedForm(t, owner, `${assessment}/conclusion`).send({
+    verdict: 'ผ่าน',
+    summary: 'ดี',
+    completedOn: '2027-01-15',
+  })
   t.deepEqual(await statesOf(deps, 'internal-auditors/improvement-plan-after-assessment'), ['met'])
   const part = await deps.db.selectFrom('assessmentAssessor').select('id').executeTakeFirstOrThrow()
   await createLinkedForm(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})

@@ -1,5 +1,11 @@
 import test from 'ava'
-import {committeeWithMembers, meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {
+  agendaItemInput,
+  committeeWithMembers,
+  extractErrorText,
+  meetingCalledForToday,
+  postAcceptedForm,
+} from '../../support/committee/meetings.ts'
 
 test('an item can only be deferred if the quorum is lost during its discussion', async (t) => {
   const {
@@ -58,14 +64,24 @@ test('when an agenda changes after the notice, members see the changes, both ver
   const {committeeId, secretary, members} = await committeeWithMembers(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
-  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอเดิม'}))
+  const item = await postAcceptedForm(
+    t,
+    secretary,
+    `${meeting}/items`,
+    agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอเดิม'}),
+  )
   const file = {field: 'files', name: 'บัญชีเก่า.txt', bytes: Buffer.from('รายชื่อ')}
   t.is((await secretary.upload(`${item}/papers`, {}, file)).status, 303)
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const member = members[0]?.client ?? secretary
   const [paper] = (await member.getJson(item)).json().papers
   await postAcceptedForm(t, secretary, `${item}/papers/${paper.id}/removal`)
-  await postAcceptedForm(t, secretary, `${item}/edit`, agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอใหม่', version: '1'}))
+  await postAcceptedForm(
+    t,
+    secretary,
+    `${item}/edit`,
+    agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอใหม่', version: '1'}),
+  )
   const {changes} = (await member.getJson(meeting)).json()
   t.deepEqual(
     changes.map(({what}: {what: string}) => what),

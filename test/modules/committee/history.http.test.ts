@@ -1,6 +1,11 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {committeeWithMembers, meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {
+  agendaItemInput,
+  committeeWithMembers,
+  meetingCalledForToday,
+  postAcceptedForm,
+} from '../../support/committee/meetings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
 

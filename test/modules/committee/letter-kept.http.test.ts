@@ -1,10 +1,13 @@
 import test from 'ava'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('a sent invitation keeps the committee’s name at that time, and a postponement creates a new version', async (t) => {
-  const {deps, secretary, meeting} = await meetingCalledForToday(t, {there: 0, items: [agendaItemInput({secrecy: 'secret'})]})
+  const {deps, secretary, meeting} = await meetingCalledForToday(t, {
+    there: 0,
+    items: [agendaItemInput({secrecy: 'secret'})],
+  })
   const letter = `${meeting}/invitation`
   const before = sheetOf((await secretary.get(letter)).text)
   t.regex(before, /<strong>ลับ<\/strong>/, 'it bears the mark of what it encloses')
@@ -13,7 +16,12 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
   t.is(sheetOf(page), before)
   t.regex(page, /ปัจจุบันชื่อ อ\.ก\.พ\.จังหวัด \(ชื่อใหม่\)/)
   const put = {heldOn: '1/2/2570', startsAt: '09:30', place: 'ห้องประชุม', reason: 'ประธานติดราชการ'}
-  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...put, letter: 'มห 2', sentOn: '15/1/2570', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {
+    ...put,
+    letter: 'มห 2',
+    sentOn: '15/1/2570',
+    version: '2',
+  })
   const later = (await secretary.get(letter)).text
   t.regex(later, /ขอเลื่อนการประชุม/)
   t.regex(later, /ประธานติดราชการ/)
@@ -22,7 +30,10 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
 
 test('the printed agenda reveals nothing of a secret item, whose documents are issued as numbered copies', async (t) => {
   const secret = agendaItemInput({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
-  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {there: 0, items: [secret, agendaItemInput()]})
+  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {
+    there: 0,
+    items: [secret, agendaItemInput()],
+  })
   const agenda = await secretary.get(`${meeting}/print`)
   const program = await secretary.getJson(`${meeting}/print`)
   for (const {text} of [agenda, program]) {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
@@ -28,38 +28,41 @@ const wherever = (meeting: string, word: string) => [
   '/compliance/results/export.xlsx',
 ]
 
-quick(test)('a party to an item sees no trace of it on any page, even after the resolution and the compliance check', async (t) => {
-  const secret = 'ย้ายปิติไปต่างอำเภอ'
-  const {
-    deps,
-    meeting,
-    secretary,
-    members,
-    items: [item = ''],
-  } = await meetingCalledForToday(t, {
-    items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
-  })
-  await postAcceptedForm(t, secretary, `${meeting}/opening`)
-  await postAcceptedForm(t, secretary, `${item}/opening`)
-  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
-  await postAcceptedForm(t, secretary, `${meeting}/ending`)
-  await runComplianceCheck(deps, {full: true})
-  const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
-  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
-  const [chair, , , concerned] = members
-  t.deepEqual(await listBrokenPages([secretary], wherever(meeting, 'ปิติ')), [])
-  t.is((await concerned?.client.get(meeting))?.status, 200)
-  for (const path of wherever(meeting, 'ปิติ'))
-    for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
-      t.false(answer?.text.includes(secret), path)
-  for (const path of [item, `/resolutions/${resolution.id}`, `/trail?subject=Resolution&id=${resolution.id}`]) {
-    const answer = await concerned?.client.get(path)
-    t.true(answer?.status === 404 || !answer?.text.includes(secret), path)
-  }
-  t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
-  t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
-})
+quick(test)(
+  'a party to an item sees no trace of it on any page, even after the resolution and the compliance check',
+  async (t) => {
+    const secret = 'ย้ายปิติไปต่างอำเภอ'
+    const {
+      deps,
+      meeting,
+      secretary,
+      members,
+      items: [item = ''],
+    } = await meetingCalledForToday(t, {
+      items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
+    })
+    await postAcceptedForm(t, secretary, `${meeting}/opening`)
+    await postAcceptedForm(t, secretary, `${item}/opening`)
+    await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
+    await postAcceptedForm(t, secretary, `${meeting}/ending`)
+    await runComplianceCheck(deps, {full: true})
+    const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+    await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+    await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
+    const [chair, , , concerned] = members
+    t.deepEqual(await listBrokenPages([secretary], wherever(meeting, 'ปิติ')), [])
+    t.is((await concerned?.client.get(meeting))?.status, 200)
+    for (const path of wherever(meeting, 'ปิติ'))
+      for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
+        t.false(answer?.text.includes(secret), path)
+    for (const path of [item, `/resolutions/${resolution.id}`, `/trail?subject=Resolution&id=${resolution.id}`]) {
+      const answer = await concerned?.client.get(path)
+      t.true(answer?.status === 404 || !answer?.text.includes(secret), path)
+    }
+    t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
+    t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
+  },
+)
 
 test('the projector and the shared agenda hide items that are secret or have a recusal, whoever is signed in', async (t) => {
   const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}
@@ -73,7 +76,11 @@ test('the projector and the shared agenda hide items that are secret or have a r
     ],
   })
   const [, concerning = '', declared = '', followUp = ''] = items
-  await postAcceptedForm(t, secretary, `${declared}/recusals`, {memberId: members[4]?.id ?? '', way: 'declared', ground: 'kin'})
+  await postAcceptedForm(t, secretary, `${declared}/recusals`, {
+    memberId: members[4]?.id ?? '',
+    way: 'declared',
+    ground: 'kin',
+  })
   const source = {sourceSubject: 'AgendaItem', sourceId: concerning.slice(-26)}
   await deps.db.updateTable('agendaItem').set(source).where('id', '=', followUp.slice(-26)).execute()
   async function shows(
@@ -99,7 +106,9 @@ test('the projector and the shared agenda hide items that are secret or have a r
 })
 
 test('the room names a secret item only while it is open', async (t) => {
-  const {meeting, secretary, items} = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'ห้ามเผย', secrecy: 'secret'})]})
+  const {meeting, secretary, items} = await meetingCalledForToday(t, {
+    items: [agendaItemInput({title: 'ห้ามเผย', secrecy: 'secret'})],
+  })
   const named = []
   for (const step of [`${meeting}/opening`, `${items[0]}/opening`, `${items[0]}/closing`]) {
     await postAcceptedForm(t, secretary, step, {as: 'noted'})
@@ -118,14 +127,23 @@ test('a renewed term does not lift a member’s recusal, on the original item or
     items: [item = ''],
   } = await meetingCalledForToday(t)
   const concerned = members[3]
-  await postAcceptedForm(t, secretary, `${item}/recusals`, {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'})
+  await postAcceptedForm(t, secretary, `${item}/recusals`, {
+    memberId: concerned?.id ?? '',
+    way: 'declared',
+    ground: 'kin',
+  })
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const renewal = {fromDay: '15/1/2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
   await postAcceptedForm(t, secretary, `/committees/${committeeId}/members/${concerned?.id}/renewal`, renewal)
   t.is((await concerned?.client.get(meeting))?.status, 200, 'he is a member still')
   t.is((await concerned?.client.get(item))?.status, 404)
-  await postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  await postAcceptedForm(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '26/2/2570',
+    startsAt: '09:30',
+    place: 'ที่เดิม',
+  })
   const out = await deps.db
     .selectFrom('recusal')
     .innerJoin('committeeMember', 'committeeMember.id', 'recusal.memberId')

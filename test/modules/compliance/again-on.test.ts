@@ -1,10 +1,16 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Facts, Rule, Subject} from '#core/rules'
-import {type Catalogue, evaluateByClosures, loadCatalogue, type OfficeParameter, listRulePeriods} from '#core/rules/engine'
+import {
+  type Catalogue,
+  evaluateByClosures,
+  listRulePeriods,
+  loadCatalogue,
+  type OfficeParameter,
+} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {nextRecheckDate, recheckDaily, nextEventDate, snapshotFacts} from '#modules/compliance/again-on.ts'
 import {serializeGrounds} from '#modules/compliance/grounds.ts'
+import {nextEventDate, nextRecheckDate, recheckDaily, snapshotFacts} from '#modules/compliance/recheck-date.ts'
 import {addDays, type Day, daysBetween, fiscalYearEnd, fiscalYearOf, shippedCalendar} from '#thai'
 import {allRuleSubjects} from '../../support/compliance/subjects.ts'
 

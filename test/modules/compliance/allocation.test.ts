@@ -1,7 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Facts} from '#core/rules'
-import {allocateActsToYears, fiscalYearsBetween, intervalOccurrences, type YearlyAct, yearlyDutyDates} from '#modules/compliance'
+import {
+  allocateActsToYears,
+  fiscalYearsBetween,
+  intervalOccurrences,
+  type YearlyAct,
+  yearlyDutyDates,
+} from '#modules/compliance'
 import type {IntervalAct} from '#modules/compliance/calendar-duty/intervals.ts'
 import {addDays, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
-import {runComplianceCheck, compliance} from '#modules/compliance'
+import {compliance, runComplianceCheck} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
@@ -43,7 +43,8 @@ test('the Today page counts only the breaches within the user’s scope', async 
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const here = await insertProvinceOrAgency(deps, 'หน่วย ก', province)
   const there = await insertProvinceOrAgency(deps, 'หน่วย ข', province)
-  for (const unit of [here, there, there]) await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  for (const unit of [here, there, there])
+    await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})
   const counts = async (roles: Parameters<typeof person>[1]) =>
     (await collectTasks(deps, (await person(deps, roles)).caller, {modules: [compliance]})).flatMap(

@@ -3,8 +3,8 @@ import {translator} from '#core'
 import {orNotFound} from '#lib'
 import {engagementResolvingForm} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
-import {buildResultViewContext} from '#modules/compliance/reading.ts'
 import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
 import type {RuleTestRows} from '../../duties/row.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
@@ -91,7 +91,10 @@ test('the breach of an electronic meeting names the missing controls only', asyn
 
 test('results for an unreviewed working paper and for a referral without an occurrence link to their forms', async (t) => {
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
-  await createLinkedForm(t, chief.client, `${address}/papers/new`).send({title: 'ตรวจใบสำคัญ', purpose: 'ตรวจความครบถ้วน'})
+  await createLinkedForm(t, chief.client, `${address}/papers/new`).send({
+    title: 'ตรวจใบสำคัญ',
+    purpose: 'ตรวจความครบถ้วน',
+  })
   for (const [ruleId, fact, expected] of [
     ['office/papers', 'workingPapersUnreviewed', /papers\/.+#signatures$/],
     ['comptroller-general/obstruction-reported', '', /referrals\/new$/],

@@ -10,7 +10,7 @@ import {visibleResults} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {seeded} from '../../support/example.ts'
-import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
+import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 test('a check that changes no result does not invalidate the cached results and forecast', async (t) => {
   const deps = depsWithToday(await testDeps(t), '2026-09-15')

@@ -2,12 +2,18 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {type Deps, systemActor, transact} from '#core'
 import {newId} from '#lib'
-import {runComplianceCheck, compliance, loadRules} from '#modules/compliance'
+import {compliance, loadRules, runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
 import {onBoth, propertyRunCount} from '../../support/database.ts'
-import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency, depsWithoutRule} from './support.ts'
+import {
+  changeOfficial,
+  depsWithoutRule,
+  depsWithToday,
+  insertCompliantOfficial,
+  insertProvinceOrAgency,
+} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 
@@ -52,7 +58,13 @@ test('a full check gives every official a result for every rule, and repeating i
   )
   const again = await runComplianceCheck(deps, {full: true})
   t.like(again, {subjects: 3, evaluations: 12, judged: 12, changed: 0, outcomes: first.outcomes})
-  t.like(await runComplianceCheck(deps), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
+  t.like(await runComplianceCheck(deps), {
+    subjects: 3,
+    evaluations: 12,
+    judged: 0,
+    changed: 0,
+    outcomes: first.outcomes,
+  })
 })
 
 test('a breach appears when a record is edited, and disappears when the cause is fixed', async (t) => {
@@ -289,17 +301,20 @@ test('an incremental check matches a full check after any sequence of changes an
   )
 })
 
-onBoth(test)('an import of more officials than the SQL parameter limit marks the whole subject for checking', async (t) => {
-  const {deps} = await province(t)
-  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
-  await transact(deps, caller, async (tx) => {
-    for (let count = 0; count < 33_000; count++)
-      tx.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})
-    return null
-  })
-  const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
-  t.deepEqual(
-    marks.filter(({subject}) => subject === 'official').map(({subjectId}) => subjectId),
-    [null],
-  )
-})
+onBoth(test)(
+  'an import of more officials than the SQL parameter limit marks the whole subject for checking',
+  async (t) => {
+    const {deps} = await province(t)
+    const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
+    await transact(deps, caller, async (tx) => {
+      for (let count = 0; count < 33_000; count++)
+        tx.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})
+      return null
+    })
+    const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
+    t.deepEqual(
+      marks.filter(({subject}) => subject === 'official').map(({subjectId}) => subjectId),
+      [null],
+    )
+  },
+)

@@ -3,7 +3,13 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {testDeps} from '../../support/app.ts'
-import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency, depsWithoutRule} from './support.ts'
+import {
+  changeOfficial,
+  depsWithoutRule,
+  depsWithToday,
+  insertCompliantOfficial,
+  insertProvinceOrAgency,
+} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 
@@ -40,7 +46,14 @@ test('checking any other date leaves the current results unchanged', async (t) =
     ['2015-02-28', 'not-applicable'],
     ['2031-02-28', 'breached'],
   ] as const) {
-    t.like(await runComplianceCheck(deps, {asOf}), {asOf, standing: false, subjects: 1, evaluations: 4, judged: 4, changed: 4})
+    t.like(await runComplianceCheck(deps, {asOf}), {
+      asOf,
+      standing: false,
+      subjects: 1,
+      evaluations: 4,
+      judged: 4,
+      changed: 4,
+    })
     t.deepEqual(await ofDay(deps, asOf), [{subjectId: id, unitId: unit, outcome}], asOf)
     t.like(await runComplianceCheck(deps, {asOf}), {changed: 0, evaluations: 4})
   }
@@ -62,7 +75,10 @@ test('a check as of the current results’ date uses the current results, whatev
   const {deps, unit} = await office(t)
   await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})
-  t.like(await runComplianceCheck(depsWithToday(deps, '2026-11-23'), {asOf: '2027-01-15'}), {standing: true, changed: 0})
+  t.like(await runComplianceCheck(depsWithToday(deps, '2026-11-23'), {asOf: '2027-01-15'}), {
+    standing: true,
+    changed: 0,
+  })
 })
 
 test('a check of another date covers the officials in service on that date, in their units at the time', async (t) => {

@@ -33,37 +33,40 @@ async function resultsIn({db}: Deps) {
   return rows.map(({id: _, judgedAt: __, ...result}) => result)
 }
 
-onceOf(test)('a killed check resumes from its cursor and ends with the same results as an uninterrupted check', async (t) => {
-  const folder = tempFolder(t)
-  function open(url: string) {
-    const db = openDatabase(url)
-    t.teardown(() => db.destroy())
-    return depsWithDatabase(db, {keys: readKeys(join(folder, 'secret'))})
-  }
-  const url = await freshDatabaseUrl()
-  const first = open(url)
-  const unit = await insertProvinceOrAgency(first, 'จังหวัดมุกดาหาร')
-  // Makes the test date the date of the current results, whatever the child process's clock says.
-  await runComplianceCheck(first)
-  const absent = {absentSince: '2026-12-01', absenceExcused: 0}
-  const ids: string[] = []
-  for (let at = 0; at < 260; at++) ids.push(await insertCompliantOfficial(first, unit, at % 7 === 1 ? absent : {}))
-  await first.db.destroy()
-  copyFileSync(url.slice('sqlite:'.length), join(folder, 'unbroken.db'))
+onceOf(test)(
+  'a killed check resumes from its cursor and ends with the same results as an uninterrupted check',
+  async (t) => {
+    const folder = tempFolder(t)
+    function open(url: string) {
+      const db = openDatabase(url)
+      t.teardown(() => db.destroy())
+      return depsWithDatabase(db, {keys: readKeys(join(folder, 'secret'))})
+    }
+    const url = await freshDatabaseUrl()
+    const first = open(url)
+    const unit = await insertProvinceOrAgency(first, 'จังหวัดมุกดาหาร')
+    // Makes the test date the date of the current results, whatever the child process's clock says.
+    await runComplianceCheck(first)
+    const absent = {absentSince: '2026-12-01', absenceExcused: 0}
+    const ids: string[] = []
+    for (let at = 0; at < 260; at++) ids.push(await insertCompliantOfficial(first, unit, at % 7 === 1 ? absent : {}))
+    await first.db.destroy()
+    copyFileSync(url.slice('sqlite:'.length), join(folder, 'unbroken.db'))
 
-  // Windows does not report the signal to the parent process.
-  t.deepEqual(await runCheck(folder, url, killer), {output: '', signal: isWindows ? null : 'SIGKILL'})
-  const [killed, unbroken] = [open(url), open(`sqlite:${join(folder, 'unbroken.db')}`)]
-  const cursors = () => killed.db.selectFrom('checkCursor').select('lastId').execute()
-  const kept = await resultsIn(killed)
-  t.deepEqual(await cursors(), [{lastId: kept.at(-1)?.subjectId}])
+    // Windows does not report the signal to the parent process.
+    t.deepEqual(await runCheck(folder, url, killer), {output: '', signal: isWindows ? null : 'SIGKILL'})
+    const [killed, unbroken] = [open(url), open(`sqlite:${join(folder, 'unbroken.db')}`)]
+    const cursors = () => killed.db.selectFrom('checkCursor').select('lastId').execute()
+    const kept = await resultsIn(killed)
+    t.deepEqual(await cursors(), [{lastId: kept.at(-1)?.subjectId}])
 
-  // Changes a record that the killed check had already processed.
-  for (const deps of [killed, unbroken]) await changeOfficial(deps, ids[0] ?? '', absent)
-  const judgedAgain = kept.filter(({subjectId}) => subjectId === ids[0]).length
-  const {judged, outcomes} = await runComplianceCheck(unbroken, {full: true})
-  t.is(outcomes.breached, 38)
-  t.like(JSON.parse((await runCheck(folder, url)).output), {outcomes, judged: judged - kept.length + judgedAgain})
-  t.deepEqual(await resultsIn(killed), await resultsIn(unbroken))
-  t.deepEqual(await cursors(), [])
-})
+    // Changes a record that the killed check had already processed.
+    for (const deps of [killed, unbroken]) await changeOfficial(deps, ids[0] ?? '', absent)
+    const judgedAgain = kept.filter(({subjectId}) => subjectId === ids[0]).length
+    const {judged, outcomes} = await runComplianceCheck(unbroken, {full: true})
+    t.is(outcomes.breached, 38)
+    t.like(JSON.parse((await runCheck(folder, url)).output), {outcomes, judged: judged - kept.length + judgedAgain})
+    t.deepEqual(await resultsIn(killed), await resultsIn(unbroken))
+    t.deepEqual(await cursors(), [])
+  },
+)

@@ -18,7 +18,11 @@ export async function setUpComplianceOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-15'})
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const absent = await insertCompliantOfficial(deps, treasury, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
+  const absent = await insertCompliantOfficial(deps, treasury, {
+    firstName: 'หายไป',
+    absentSince: '2027-01-05',
+    absenceExcused: 0,
+  })
   const nobody = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) =>
     nobody.as((await person(deps, {unitId: province, ...who})).cookie)

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
-import {runComplianceCheck, loadRuleDeadlines, lawNumbers} from '#modules/compliance'
+import {lawNumbers, loadRuleDeadlines, runComplianceCheck} from '#modules/compliance'
 import {ruleCatalogueOnDate} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../support/html.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {setUpComplianceOffice} from './law-office.ts'
-import {insertCompliantOfficial, depsWithToday} from './support.ts'
+import {depsWithToday, insertCompliantOfficial} from './support.ts'
 
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const own = {source: 'office', reason: 'นโยบายของจังหวัด', fromDay: '15/1/2570'}

@@ -6,7 +6,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
+import {depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const probation = 'civil-service/probation-evaluated'
 const path = `/compliance/rules/${probation}/parameters/months`

@@ -5,10 +5,10 @@ import {fixedDateClock} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
-import {evaluateRecords} from '#modules/compliance/judging.ts'
+import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {periodsByRule} from '#modules/compliance/law.ts'
-import {buildResultViewContext} from '#modules/compliance/reading.ts'
 import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
@@ -70,8 +70,9 @@ test('an act missing from before the records start date is undecided, but a reco
     if (!subject) throw new Error(`no rule ${id}`)
     const law = {deps, asOf: testDay, catalogue, calendar, numbers: [], periods: periodsByRule(rules, [])}
     const recordsBegin = new Map([[subject.subject.name, beginsOn]])
-    return (await evaluateRecords({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}]))[0]
-      ?.outcome
+    return (
+      await evaluateRecords({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}])
+    )[0]?.outcome
   }
   const plan = {fiscalYearStartsOn: '2026-10-01', approvedOn: null}
   const charter = {approvedOn: '2026-09-20', approvedBy: 'governor', publishedToAuditeesOn: null}
@@ -95,9 +96,10 @@ test('a result that lacks only a holiday table links to the holiday form, or say
   const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})
   const row = {subject: 'audit-unit', subjectId: '1', unitId: null, outcome: 'undecided', grounds, asOf: testDay}
   const remedyWith = (reader: Caller) =>
-    findResultRemedy(deps, reader, buildResultViewContext(deps, reader.ability, 'th'), {...row, ruleId: rule.id} as Parameters<
-      typeof findResultRemedy
-    >[3])
+    findResultRemedy(deps, reader, buildResultViewContext(deps, reader.ability, 'th'), {
+      ...row,
+      ruleId: rule.id,
+    } as Parameters<typeof findResultRemedy>[3])
   t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const {caller} = await person(deps, {roles: ['chief-auditor'], unitId})

@@ -31,7 +31,11 @@ async function office(t: ExecutionContext) {
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const health = await insertProvinceOrAgency(deps, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await insertCompliantOfficial(deps, treasury, {surname: 'ขาดงาน', absentSince: '2026-12-01', absenceExcused: 0})
+  const absent = await insertCompliantOfficial(deps, treasury, {
+    surname: 'ขาดงาน',
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+  })
   const newcomer = await insertCompliantOfficial(deps, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
   const misdated = await insertCompliantOfficial(deps, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
   const officials = [

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {breachState, formatFactValue, listRuleComparisons, formatResultSentence} from '#core/rules'
+import {breachState, formatFactValue, formatResultSentence, listRuleComparisons} from '#core/rules'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {shippedCalendar} from '#thai'

@@ -8,7 +8,11 @@ import type {OfficialTable} from '#modules/personnel/tables.ts'
 import {officialIndex} from '#services/accounts'
 
 /** Inserts an agency under `parentId`, or a province if there is no parent, and returns its ID. */
-export async function insertProvinceOrAgency(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
+export async function insertProvinceOrAgency(
+  deps: Deps,
+  name: string,
+  parentId: string | null = null,
+): Promise<string> {
   const id = newId()
   await deps.db
     .insertInto('unit')
@@ -40,7 +44,11 @@ function nextNationalId(): string {
 }
 
 /** Inserts a civil servant born on 1 May 1980 who meets every rule, and returns the ID. `own` overrides columns. */
-export async function insertCompliantOfficial(deps: Deps, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
+export async function insertCompliantOfficial(
+  deps: Deps,
+  unitId: string,
+  own: Partial<Insertable<OfficialTable>> = {},
+) {
   const id = newId()
   const row = buildNewOfficialRow(
     deps.keys,

@@ -5,7 +5,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
-import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
+import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 const retirement = 'civil-service/retirement-date'
@@ -16,7 +16,11 @@ async function office(t: ExecutionContext) {
   const province = await insertProvinceOrAgency(begun, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const health = await insertProvinceOrAgency(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await insertCompliantOfficial(begun, treasury, {surname: 'ขาดงาน', absentSince: '2026-08-01', absenceExcused: 0})
+  const absent = await insertCompliantOfficial(begun, treasury, {
+    surname: 'ขาดงาน',
+    absentSince: '2026-08-01',
+    absenceExcused: 0,
+  })
   const misdated = await insertCompliantOfficial(begun, treasury, {surname: 'ผิดวัน'})
   const leaving = await insertCompliantOfficial(begun, health, {surname: 'ลาออก'})
   const brief = await insertCompliantOfficial(begun, health, {surname: 'วันเดียว'})

@@ -1,5 +1,11 @@
 import test from 'ava'
-import {findAdjacentYears, type ResultHistoryCoverage, parseStartedFiscalYear, resolveComplianceYear, listYearsWithResults} from '#modules/compliance/year.ts'
+import {
+  findAdjacentYears,
+  listYearsWithResults,
+  parseStartedFiscalYear,
+  type ResultHistoryCoverage,
+  resolveComplianceYear,
+} from '#modules/compliance/year.ts'
 
 const today = '2027-01-15'
 const checkedAt = '2027-01-10T02:00:00.000Z'

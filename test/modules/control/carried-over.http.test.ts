@@ -1,6 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {agencyNames, controlComponentsInput, controlOffice, submitControlForm, controlRowInput, readControlSection} from '../../support/control/control.ts'
+import {
+  agencyNames,
+  controlComponentsInput,
+  controlOffice,
+  controlRowInput,
+  readControlSection,
+  submitControlForm,
+} from '../../support/control/control.ts'
 
 const [treasury = '', land = '', fishery = ''] = agencyNames
 

@@ -1,12 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {controlOffice, submitControlForm, readControlPage, controlRowInput, readControlSection} from '../../support/control/control.ts'
+import {
+  controlOffice,
+  controlRowInput,
+  readControlPage,
+  readControlSection,
+  submitControlForm,
+} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
 import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {paperSignatureActions} from '../../support/services/pen.ts'
-import {watchWrites} from '../../support/written.ts'
+import {watchWrites} from '../../support/trail-gaps.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
 const reason = 'พิมพ์ผิด'
@@ -80,74 +86,79 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
   await send(secretary, `${plan}/proposal`, {route: 'governor'})
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
-  await paperSignatureActions(t, secretary.client, `/decisions/${id}`, governorId).record('approve', '25/1/2570', second.client)
+  await paperSignatureActions(t, secretary.client, `/decisions/${id}`, governorId).record(
+    'approve',
+    '25/1/2570',
+    second.client,
+  )
+})
+
+onceOf(test)('amending a signed report keeps both versions, and the first sending date counts', async (t) => {
+  const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
+  const {report, reviewed, merge, review} = await call()
+  const found = await watchWrites(deps)
+  async function signAndSend() {
+    await decide(await send(secretary, `${report}/proposal`), 'sign')
+    await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+  }
+  const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
+  await reviewed()
+  t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
+  await signAndSend()
+  await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
+  const first = await judged()
+  t.is((await submitControlForm(auditor, `${report}/revision`, {reason})).status, 403)
+  for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
+    await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
+    await merge({addressee})
+    t.deepEqual(await judged(), first)
+    t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
+    t.is(await record(report), 422, 'not before the first was signed')
+    await review()
+    await signAndSend()
+  }
+  t.deepEqual(await judged(), first)
+  t.is((await readControlPage(secretary, report)).papers.length, 3)
+  t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
+  t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
+  t.deepEqual(found().unread, [])
 })
 
 onceOf(test)(
-  'amending a signed report keeps both versions, and the first sending date counts',
+  'an amendment can be discarded to restore the signed report, until the auditors review it again',
   async (t) => {
-    const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
+    const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
     const {report, reviewed, merge, review} = await call()
-    const found = await watchWrites(deps)
-    async function signAndSend() {
-      await decide(await send(secretary, `${report}/proposal`), 'sign')
-      await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+    const drop = async (who = secretary) =>
+      (await submitControlForm(who, `${report}/revision/removal`, {reason})).status
+    const stored = (table: 'controlReport' | 'controlReview') =>
+      deps.db.selectFrom(table).selectAll().executeTakeFirstOrThrow()
+    async function amend() {
+      await send(secretary, `${report}/revision`, {reason})
+      await merge({addressee: 'ผู้รับที่สอง', conclusion: 'ข้อความใหม่'})
     }
-    const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
     await reviewed()
-    t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
-    await signAndSend()
-    await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
-    const first = await judged()
-    t.is((await submitControlForm(auditor, `${report}/revision`, {reason})).status, 403)
-    for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
-      await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
-      await merge({addressee})
-      t.deepEqual(await judged(), first)
-      t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
-      t.is(await record(report), 422, 'not before the first was signed')
-      await review()
-      await signAndSend()
-    }
-    t.deepEqual(await judged(), first)
-    t.is((await readControlPage(secretary, report)).papers.length, 3)
-    t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
-    t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
+    t.is(await drop(), 409)
+    await decide(await send(secretary, `${report}/proposal`), 'sign')
+    await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+    const {version: _, ...signed} = await stored('controlReport')
+    const found = await watchWrites(deps)
+    await amend()
+    t.is(await drop(auditor), 403)
+    await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
+    t.like(await stored('controlReport'), signed)
+    t.like(await stored('controlReview'), {state: 'signed'})
     t.deepEqual(found().unread, [])
+    await amend()
+    const touchAgencies = (by: number) =>
+      deps.db
+        .updateTable('controlAssessment')
+        .set((eb) => ({version: eb('version', '+', by)}))
+        .execute()
+    await touchAgencies(1)
+    t.is(await drop(), 409)
+    await touchAgencies(-1)
+    await review()
+    t.is(await drop(), 409)
   },
 )
-
-onceOf(test)('an amendment can be discarded to restore the signed report, until the auditors review it again', async (t) => {
-  const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
-  const {report, reviewed, merge, review} = await call()
-  const drop = async (who = secretary) => (await submitControlForm(who, `${report}/revision/removal`, {reason})).status
-  const stored = (table: 'controlReport' | 'controlReview') =>
-    deps.db.selectFrom(table).selectAll().executeTakeFirstOrThrow()
-  async function amend() {
-    await send(secretary, `${report}/revision`, {reason})
-    await merge({addressee: 'ผู้รับที่สอง', conclusion: 'ข้อความใหม่'})
-  }
-  await reviewed()
-  t.is(await drop(), 409)
-  await decide(await send(secretary, `${report}/proposal`), 'sign')
-  await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
-  const {version: _, ...signed} = await stored('controlReport')
-  const found = await watchWrites(deps)
-  await amend()
-  t.is(await drop(auditor), 403)
-  await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
-  t.like(await stored('controlReport'), signed)
-  t.like(await stored('controlReview'), {state: 'signed'})
-  t.deepEqual(found().unread, [])
-  await amend()
-  const touchAgencies = (by: number) =>
-    deps.db
-      .updateTable('controlAssessment')
-      .set((eb) => ({version: eb('version', '+', by)}))
-      .execute()
-  await touchAgencies(1)
-  t.is(await drop(), 409)
-  await touchAgencies(-1)
-  await review()
-  t.is(await drop(), 409)
-})

@@ -6,7 +6,9 @@ import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-ro
 test('the completeness of a paper report’s forms is undecided until they are recorded', async (t) => {
   const office = await controlOfficeOnPaper(t)
   await office.send(`${await office.signedReport()}/sending`, {letter: 'มห 1', sentOn: '2026-11-25'})
-  t.like(await checkAndListRuleResults(office, 'comptroller-general/internal-control-forms-complete'), [{state: 'undecided'}])
+  t.like(await checkAndListRuleResults(office, 'comptroller-general/internal-control-forms-complete'), [
+    {state: 'undecided'},
+  ])
 })
 
 test('a risk plan approved late counts as late rather than open while its report is not yet due', async (t) => {
@@ -14,7 +16,9 @@ test('a risk plan approved late counts as late rather than open while its report
   setToday(office.deps, '2027-01-15')
   await office.send(`${office.plan}/risks/new`, plannedRiskInput)
   await office.sign(office.plan, '2027-01-05')
-  t.like(await checkAndListRuleResults(office, 'comptroller-general/risk-plan-yearly'), [{state: 'late', dueOn: '2027-09-30'}])
+  t.like(await checkAndListRuleResults(office, 'comptroller-general/risk-plan-yearly'), [
+    {state: 'late', dueOn: '2027-09-30'},
+  ])
 })
 
 test('a report on risks from paper can be corrected, and its withdrawal restores the approved plan', async (t) => {

@@ -3,7 +3,7 @@ import {can, type Role} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {planDuty} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {controlOffice, submitControlForm, readControlSection} from '../../support/control/control.ts'
+import {controlOffice, readControlSection, submitControlForm} from '../../support/control/control.ts'
 import {person} from '../../support/people.ts'
 
 const risk = {
@@ -30,7 +30,8 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   t.notRegex((await live('corruption-risks', 2570)) ?? 'สมใจ', /ไฟดับ|สมใจ/)
 
   t.is((await submitControlForm(secretary, `${plan}/results`)).status, 409)
-  for (const {ways} of (await readControlSection(secretary, plan, 'risks')).entries) await send(secretary, ways[0].href, result)
+  for (const {ways} of (await readControlSection(secretary, plan, 'risks')).entries)
+    await send(secretary, ways[0].href, result)
   t.is(await live('corruption-risk-report', 2570), null)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /\(ร่าง\)/)
   await decide(await send(secretary, `${plan}/results`), 'note')
@@ -59,7 +60,11 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   )
   t.regex(JSON.stringify(entries), /30 มิ.ย. 2571/)
   await decide(await send(secretary, `${next}/proposal`), 'approve')
-  t.is((await submitControlForm(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
+  t.is(
+    (await submitControlForm(secretary, `${entries[0].ways[0].href}/result`, result)).status,
+    409,
+    'its year has not begun',
+  )
 })
 
 test('an auditor can edit neither the risk plan nor the control report, even with the control secretary role', async (t) => {

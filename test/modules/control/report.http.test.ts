@@ -4,7 +4,15 @@ import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {dutyPath, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
-import {agencyNames, controlComponentsInput, controlOffice, submitControlForm, readControlPage, controlRowInput, readControlSection} from '../../support/control/control.ts'
+import {
+  agencyNames,
+  controlComponentsInput,
+  controlOffice,
+  controlRowInput,
+  readControlPage,
+  readControlSection,
+  submitControlForm,
+} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
@@ -131,19 +139,25 @@ onceOf(test)('the text of an agency that submits late is offered at the next mer
   await second.write()
   await second.submit()
   const {environment} = (await readControlPage(secretary, `${report}/merge`)).form.fields
-  t.is(environment.value, `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`)
+  t.is(
+    environment.value,
+    `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`,
+  )
 })
 
-onceOf(test)('every page that shows a Por Kor form warns, outside the printed sheet, that its wording is unverified', async (t) => {
-  const {call, secretary, send, governor} = await officeOf(t)
-  const {report, reviewed, first, second} = await call()
-  await reviewed()
-  const paper = await send(secretary, `${report}/proposal`)
-  for (const path of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
-    const {text} = await governor.client.get(path)
-    t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, path)
-  }
-})
+onceOf(test)(
+  'every page that shows a Por Kor form warns, outside the printed sheet, that its wording is unverified',
+  async (t) => {
+    const {call, secretary, send, governor} = await officeOf(t)
+    const {report, reviewed, first, second} = await call()
+    await reviewed()
+    const paper = await send(secretary, `${report}/proposal`)
+    for (const path of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
+      const {text} = await governor.client.get(path)
+      t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, path)
+    }
+  },
+)
 
 test('any change after the review voids the review, but saving unchanged text does not', async (t) => {
   const {call, secretary, send, chief} = await officeOf(t)
@@ -194,7 +208,11 @@ test('agencies, the secretary and auditors can each edit only their own part', a
   ] as const
   for (const [status, address, ...people] of refused)
     for (const who of people)
-      t.is((await submitControlForm(who, address, {...controlComponentsInput, opinion: 'adequate'})).status, status, address)
+      t.is(
+        (await submitControlForm(who, address, {...controlComponentsInput, opinion: 'adequate'})).status,
+        status,
+        address,
+      )
   await first.submit()
   t.is((await submitControlForm(contact, `${first.own}/rows/new`, controlRowInput)).status, 409)
   await merge()
@@ -207,7 +225,11 @@ test('agencies, the secretary and auditors can each edit only their own part', a
 test('a row form shows all its errors at once, and a conflict with a second tab keeps the input', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {first} = await call()
-  const wrong = await submitControlForm(first.head, `${first.own}/rows/new`, {risk: 'พิมพ์ไว้', remaining: 'ยังมี', dueOn: '31/2/2570'})
+  const wrong = await submitControlForm(first.head, `${first.own}/rows/new`, {
+    risk: 'พิมพ์ไว้',
+    remaining: 'ยังมี',
+    dueOn: '31/2/2570',
+  })
   t.deepEqual(fieldsOf(wrong.text).sort(), ['control', 'dueOn', 'evaluation', 'improvement', 'owner', 'process'])
   t.is((await submitControlForm(first.head, `${first.own}/submission`)).status, 409)
   await first.write()
@@ -239,7 +261,10 @@ test("last year's rows are evaluated anew and their improvements followed up", a
   const [added, copied] = (await readControlSection(head, own, 'rows')).entries
   await send(head, added.ways[1].href)
   t.is((await submitControlForm(head, `${copied.ways[0].href}/removal`)).status, 409)
-  t.deepEqual(fieldsOf((await submitControlForm(head, copied.ways[0].href, controlRowInput)).text), ['progress', 'progressWords'])
+  t.deepEqual(fieldsOf((await submitControlForm(head, copied.ways[0].href, controlRowInput)).text), [
+    'progress',
+    'progressWords',
+  ])
   await send(head, copied.ways[0].href, {...controlRowInput, progress: 'done', progressWords: 'เตือนครบทุกราย'})
   await first.submit()
   t.regex((await head.client.get(`${own}/print`)).text, /ของปีก่อน.*เตือนก่อนครบกำหนด.*แล้วเสร็จ.*เตือนครบทุกราย.*\(หัวหน้า 1\)/s)
@@ -309,20 +334,23 @@ test('the secretary cannot open the form in which the auditors write their revie
   t.deepEqual([(await auditor.client.get(form)).status, (await secretary.client.get(form)).status], [200, 403])
 })
 
-onceOf(test)('Por Kor 1 requires an explicitly chosen verdict, and counts the agencies that were never asked to assess', async (t) => {
-  const {call, secretary} = await officeOf(t)
-  const {report, first, merge} = await call()
-  await first.write()
-  await first.submit()
-  const {form} = await readControlPage(secretary, `${report}/merge`)
-  t.falsy(form.fields.verdict.value)
-  const input = {
-    ...controlComponentsInput,
-    addressee: 'ปลัด',
-    rows: form.fields.rows.options[0].value,
-    version: String(form.version),
-  }
-  t.regex((await secretary.client.post(`${report}/merge`, {...input, confirmed: ''})).text, /ยังไม่ได้เลือกผลการประเมิน/)
-  await merge()
-  t.regex((await secretary.client.get(`${report}/print/1`)).text, /ไม่ได้แจ้งให้ประเมิน \d+ หน่วยงาน/)
-})
+onceOf(test)(
+  'Por Kor 1 requires an explicitly chosen verdict, and counts the agencies that were never asked to assess',
+  async (t) => {
+    const {call, secretary} = await officeOf(t)
+    const {report, first, merge} = await call()
+    await first.write()
+    await first.submit()
+    const {form} = await readControlPage(secretary, `${report}/merge`)
+    t.falsy(form.fields.verdict.value)
+    const input = {
+      ...controlComponentsInput,
+      addressee: 'ปลัด',
+      rows: form.fields.rows.options[0].value,
+      version: String(form.version),
+    }
+    t.regex((await secretary.client.post(`${report}/merge`, {...input, confirmed: ''})).text, /ยังไม่ได้เลือกผลการประเมิน/)
+    await merge()
+    t.regex((await secretary.client.get(`${report}/print/1`)).text, /ไม่ได้แจ้งให้ประเมิน \d+ หน่วยงาน/)
+  },
+)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {scan} from '../../support/audit/audit-paper.ts'
-import {controlOffice, submitControlForm, readControlPage} from '../../support/control/control.ts'
+import {controlOffice, readControlPage, submitControlForm} from '../../support/control/control.ts'
 
 test('Por Kor 6 shows the entered date, which must fall between the agencies’ forms and the submission for approval', async (t) => {
   const {call, send, secretary, auditor, chief} = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
@@ -18,6 +18,9 @@ test('Por Kor 6 shows the entered date, which must fall between the agencies’ 
   t.regex((await chief.client.get(report)).text, /แก้ไขวันที่ของ ปค.6/)
   await send(chief, `${report}/review/signature`, {signedOn: '25/11/2569'})
   t.regex((await chief.client.get(`${report}/print/6`)).text, /(25|๒๕).{1,8}พฤศจิกายน/)
-  t.regex((await submitControlForm(secretary, `${report}/proposal`, {proposedOn: '24/11/2569'})).text, /href="#f-proposedOn/)
+  t.regex(
+    (await submitControlForm(secretary, `${report}/proposal`, {proposedOn: '24/11/2569'})).text,
+    /href="#f-proposedOn/,
+  )
   await send(secretary, `${report}/proposal`, {proposedOn: '25/11/2569'})
 })

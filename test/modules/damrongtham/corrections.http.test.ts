@@ -1,11 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {linkActNames} from '#modules/damrongtham/link/entry.ts'
 import type {LinkActName} from '#modules/damrongtham/link/tables.ts'
+import {mattersToEvaluate} from '#modules/damrongtham/notification/notification.store.ts'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {yearReportPeriod} from '#modules/damrongtham/report/report.ts'
-import {mattersToEvaluate} from '#modules/damrongtham/telling/telling.store.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {postCorrectionJson, submitAndConfirm, centreCorrectionReason, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
+import {
+  centreCorrectionReason,
+  listRejectedCorrectionFields,
+  postCorrectionJson,
+  submitAndConfirm,
+} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {newOffice} from '../../support/new-office.ts'
@@ -51,7 +56,9 @@ test('correcting the receipt date updates the matter’s letters, and a matter n
   const path = `${matter.address}/correction`
   on('2027-01-20')
   t.deepEqual(await listRejectedCorrectionFields(officer, path, {...typed, receivedOn: '19/1/2570'}), ['receivedOn'])
-  t.deepEqual(await listRejectedCorrectionFields(officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '1'}), ['newNumber'])
+  t.deepEqual(await listRejectedCorrectionFields(officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '1'}), [
+    'newNumber',
+  ])
   await submitAndConfirm(t, officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '7'})
   t.is((await matter.page()).number, '7/2570')
   t.like(await sent.row(), {readyOn: '2027-01-04', state: 'sent'})
@@ -78,7 +85,10 @@ test('a withdrawn notification disappears from all its petitioners’ pages, and
   const [{correct, withdraw, letter, copy}] = (await matter.page()).sections.aside.find(({view}: {view: string}) =>
     view.includes('telling'),
   ).model.told
-  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {onDay: '1/1/2570', reason: ''}), ['onDay', 'reason'])
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {onDay: '1/1/2570', reason: ''}), [
+    'onDay',
+    'reason',
+  ])
   await submitAndConfirm(t, officer, correct, {onDay: '8/1/2570', letter: 'มห 1/12'})
   t.is((await rowOf(other.id)).toldOn, '2027-01-08')
   t.is((await officer.getJson(letter)).json().letter, 'มห 1/12')
@@ -136,7 +146,10 @@ test('a matter that the head withdraws as a mistake leaves counts and compliance
   await submitAndConfirm(t, head, path)
   t.is((await follow(matter.code)).progress, 'mistaken')
   t.deepEqual(await mattersToEvaluate(deps.db, {ids: [matter.id]}), [])
-  t.deepEqual(await countMatters(deps.db, {provinceId: (await link.row()).unitId}, yearReportPeriod(2570, '2027-01-31')), [])
+  t.deepEqual(
+    await countMatters(deps.db, {provinceId: (await link.row()).unitId}, yearReportPeriod(2570, '2027-01-31')),
+    [],
+  )
   const [{withdraw}] = (await link.page()).entries
   t.is((await postCorrectionJson(officer, withdraw)).status, 409)
   await take(matter, 'reopening', {words: 'ถอนผิดเรื่อง'}, head)

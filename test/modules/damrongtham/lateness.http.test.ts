@@ -44,7 +44,10 @@ test('an overdue answer stays a breach unless the referral was withdrawn by its 
   on('2027-02-07')
   await link.act(owner, 'ended', {words: 'ศูนย์ดำเนินการเอง'})
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), ['past'])
-  await submitAndConfirm(t, owner, (await link.page()).entries[0].correct, {words: 'ศูนย์ดำเนินการเอง', onDay: '2027-02-06'})
+  await submitAndConfirm(t, owner, (await link.page()).entries[0].correct, {
+    words: 'ศูนย์ดำเนินการเอง',
+    onDay: '2027-02-06',
+  })
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), [])
 })
 

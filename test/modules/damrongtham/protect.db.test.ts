@@ -2,14 +2,14 @@ import test from 'ava'
 import {addMatterNote} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
-import {petitionerNotifications} from '#modules/damrongtham/telling/telling.store.ts'
+import {petitionerNotifications} from '#modules/damrongtham/notification/notification.store.ts'
 import {readFileName, readWholeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
 import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
-import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
-import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {linkOffice, referralLetterInput} from '../../support/damrongtham/links.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
-import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
 const commented = {

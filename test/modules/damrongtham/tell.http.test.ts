@@ -1,12 +1,21 @@
 import test from 'ava'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
-import {namedPetitionerInput, centreWithPortal, setUpPetitionPortals, anonymousPetitionInput} from '../../support/damrongtham/petitions.ts'
+import {
+  anonymousPetitionInput,
+  centreWithPortal,
+  namedPetitionerInput,
+  setUpPetitionPortals,
+} from '../../support/damrongtham/petitions.ts'
 import {dumpDatabaseJson} from '../../support/integrity/complaints.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 test('the public page returns 404 until it is enabled', async (t) => {
   const {nobody} = await centreOffice(t)
-  const answers = [await nobody.get('/tell'), await nobody.post('/tell', anonymousPetitionInput), await nobody.get('/tell/follow')]
+  const answers = [
+    await nobody.get('/tell'),
+    await nobody.post('/tell', anonymousPetitionInput),
+    await nobody.get('/tell/follow'),
+  ]
   t.deepEqual(
     answers.map(({status}) => status),
     [404, 404, 404],
@@ -15,7 +24,11 @@ test('the public page returns 404 until it is enabled', async (t) => {
 
 test('a matter from the public page gets a tracking code, and neither the code nor the name is stored in plain text', async (t) => {
   const {deps, send, follow, rowOf, officer, nobody} = await centreWithPortal(t)
-  const {id, code, reference, visitor, address} = await send({...namedPetitionerInput, replyWay: 'phone', mayShare: true})
+  const {id, code, reference, visitor, address} = await send({
+    ...namedPetitionerInput,
+    replyWay: 'phone',
+    mayShare: true,
+  })
   t.like(await rowOf(id), {district: 'ดอนตาล', subdistrict: 'ป่าไร่', replyWay: 'phone', mayShare: 1, channel: 'เว็บไซต์'})
   t.notRegex(await dumpDatabaseJson(deps), new RegExp(`คำพัน|${namedPetitionerInput.phone}|${code}`))
   t.like(await follow(code.toLowerCase()), {reference, progress: 'new', code: null})
@@ -31,7 +44,8 @@ test('a matter from the public page gets a tracking code, and neither the code n
 
 test('inconsistent fields are all rejected at once, each with its own error', async (t) => {
   const {nobody} = await centreWithPortal(t)
-  const refused = async (fields: object) => listInvalidFields(await nobody.postJson('/tell', {...anonymousPetitionInput, ...fields})).sort()
+  const refused = async (fields: object) =>
+    listInvalidFields(await nobody.postJson('/tell', {...anonymousPetitionInput, ...fields})).sort()
   const unnamed = {title: '', place: 'ดอนตาล กกตูม', name: 'ก', replyWay: 'phone', mayShare: true}
   t.deepEqual(await refused(unnamed), ['mayShare', 'name', 'place', 'replyWay', 'title'])
   t.deepEqual(await refused({petitionerKind: 'secret', replyWay: 'letter', mayShare: true}), [
@@ -67,7 +81,8 @@ test('a flood of submissions is rate-limited, but a visitor who spent time on th
   const {deps, nobody} = await centreWithPortal(t)
   const {ticket} = (await nobody.getJson('/tell')).json()
   const statuses = []
-  for (let at = 0; at < 8; at += 1) statuses.push((await nobody.postJson('/tell', {...anonymousPetitionInput, what: `${at}`})).status)
+  for (let at = 0; at < 8; at += 1)
+    statuses.push((await nobody.postJson('/tell', {...anonymousPetitionInput, what: `${at}`})).status)
   t.deepEqual(statuses, [200, 200, 200, 200, 200, 429, 429, 429])
   const later = new Date(Date.parse(deps.clock.now()) + 60_000).toISOString()
   deps.clock.now = () => later

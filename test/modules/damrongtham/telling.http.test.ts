@@ -1,5 +1,5 @@
 import test from 'ava'
-import {applyDemoMatterSteps} from '#example/damrongtham/courses.ts'
+import {applyDemoMatterSteps} from '#example/damrongtham/matter-progress.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'

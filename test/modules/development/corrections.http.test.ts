@@ -8,8 +8,14 @@ test('the annual development plan counts as done on its approval date', async (t
   const {deps, hr, year} = await dutyOffice(t)
   await year('development')
   t.is(await submitWithReason(hr, `${developmentRootPath}/courses/new`, courseInput()), 303)
-  t.is(await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2570'}), 422)
-  t.is(await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2569'}), 303)
+  t.is(
+    await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2570'}),
+    422,
+  )
+  t.is(
+    await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2569'}),
+    303,
+  )
   t.deepEqual(await deps.db.selectFrom('dutyItem').select('doneOn').where('state', '=', 'done').execute(), [
     {doneOn: '2026-10-09'},
   ])
@@ -18,7 +24,8 @@ test('the annual development plan counts as done on its approval date', async (t
 test('HR records an individual plan signed on paper, and can undo its signature date and an activity’s move to the next year', async (t) => {
   const {deps, hr, official, page} = await hrDesk(t)
   const plan =
-    (await hr.post(`${developmentRootPath}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
+    (await hr.post(`${developmentRootPath}/plans/new`, {names: `${official.firstName} ${official.surname}`}))
+      .location ?? ''
   t.is(await submitWithReason(hr, `${plan}/activities/new`, {need: 'ทีม', way: 'ฝึก'}), 303)
   t.is(await submitWithReason(hr, `${plan}/withdrawal`), 409)
   t.is(await submitWithReason(hr, `${plan}/paper`, {signedOn: '25/10/2569'}), 303)
@@ -37,7 +44,9 @@ test('HR records an individual plan signed on paper, and can undo its signature 
 
 test('reopening a course undoes its cancellation or results, including the entries in personnel files', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
-  const at = (await hr.post(`${developmentRootPath}/courses/new`, courseInput({startsOn: '4/1/2570', endsOn: '5/1/2570'}))).location
+  const at = (
+    await hr.post(`${developmentRootPath}/courses/new`, courseInput({startsOn: '4/1/2570', endsOn: '5/1/2570'}))
+  ).location
   t.is(await submitWithReason(hr, `${at}/reopening`), 409)
   t.is(await submitWithReason(hr, `${at}/cancellation`), 303)
   t.is(await submitWithReason(hr, `${at}/reopening`), 303)

@@ -9,7 +9,14 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath, readDevelopmentPage} from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {appraisalOffice, cultureOfficeName, moveOfficialToUnit, provinceName, postWithCurrentVersion, treasury} from '../../support/performance/appraisals.ts'
+import {
+  appraisalOffice,
+  cultureOfficeName,
+  moveOfficialToUnit,
+  postWithCurrentVersion,
+  provinceName,
+  treasury,
+} from '../../support/performance/appraisals.ts'
 
 async function planned(t: ExecutionContext, more = {}) {
   const office = await appraisalOffice(t)
@@ -94,7 +101,10 @@ test('a course that is still to come has no results, and a cancelled one frees i
   const {address: path, hr} = await planned(t, {startsOn: '1/5/2570', endsOn: '2/5/2570'})
   await postAcceptedForm(t, hr, `${developmentRootPath}/edit`, {aims: 'พัฒนาทีม', budget: '15,000'})
   t.is((await hr.post(`${developmentRootPath}/edit`, {aims: 'อีกหน้าต่างหนึ่ง', budget: '1', version: '0'})).status, 409)
-  t.like((await readDevelopmentPage(hr, developmentRootPath)).tiles[1], {value: '20,000', note: 'เกินงบประมาณประจำปี 5,000 บาท'})
+  t.like((await readDevelopmentPage(hr, developmentRootPath)).tiles[1], {
+    value: '20,000',
+    note: 'เกินงบประมาณประจำปี 5,000 บาท',
+  })
   t.is((await hr.post(`${path}/results`, {cost: '0', version: '1'})).status, 409)
   await postWithCurrentVersion(t, hr, `${path}/cancellation`, {reason: 'ผู้จัดงดรุ่นนี้'})
   t.like((await readDevelopmentPage(hr, developmentRootPath)).tiles[1], {value: '0', note: null})
@@ -124,7 +134,9 @@ test('a closed year accepts no new course, participant or budget, but its result
 test('nominating participants checks the permission before it looks up any name', async (t) => {
   const {address, deps} = await planned(t)
   const {caller} = await person(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})
-  const naming = transact(deps, caller, (tx) => nominateParticipants(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'))
+  const naming = transact(deps, caller, (tx) =>
+    nominateParticipants(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'),
+  )
   t.like(await t.throwsAsync(naming), {kind: 'forbidden'})
 })
 

@@ -56,5 +56,8 @@ test('a row without a name belongs to the person above, and a date before the ap
 
 test('a roster may list people who have no decoration', async (t) => {
   const {hr} = await hrDesk(t)
-  t.like(await uploadAndPreview(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {taken: 1, rows: {skipped: [2, 3]}})
+  t.like(await uploadAndPreview(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {
+    taken: 1,
+    rows: {skipped: [2, 3]},
+  })
 })

@@ -1,14 +1,20 @@
 import test from 'ava'
 import {transact} from '#core'
 import {applyDecorationStep} from '#modules/development/decoration/decoration.actions.ts'
-import {checkMedalEligibility, checkOrderEligibility, type DecorationCriteria, findDecorationCriteria, normaliseDecorationName} from '#modules/development/decoration/reach.ts'
+import {
+  checkMedalEligibility,
+  checkOrderEligibility,
+  type DecorationCriteria,
+  findDecorationCriteria,
+  normaliseDecorationName,
+} from '#modules/development/decoration/eligibility.ts'
 import {type Career, decorationNames, levelsByPositionType, positionTypes} from '#modules/personnel'
 import {parseFields, tickFields} from '#web'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const terms = findDecorationCriteria(2570) as DecorationCriteria
@@ -24,48 +30,58 @@ function textOf(more: Partial<Career>): string {
   return decoration?.replace(/.*\(|\)/g, '') ?? why.map(({key}) => key.split('.').at(-1)).join(' ')
 }
 
-quick(test)('an official qualifies for the highest class whose conditions are met, or else all unmet conditions are listed', (t) => {
-  const skilled = {grade: 'ทั่วไป ชำนาญงาน', ...had('ต.ม.', 2560)}
-  const cases: [Partial<Career>, string][] = [
-    [{}, 'ต.ช.'],
-    [paid(22_140), 'ท.ม.'],
-    [paid(22_140, '2022-05-30'), 'ท.ช.'],
-    [paid(22_140, '2022-05-31'), 'ท.ม.'],
-    [{...paid(30_000), ...had('ทวีติยาภรณ์มงกุฎไทย', 2565)}, 'ท.ช.'],
-    [{...paid(30_000), ...had('ท.ม.', 2566)}, 'next paidNot'],
-    [had('ตช', 2560), 'next salaryNot'],
-    [had('ท.ช.', 2560), 'highest'],
-    [{enteredOn: '2022-05-30'}, 'ต.ช.'],
-    [{enteredOn: '2022-05-31'}, 'service'],
-    [had('ต.ม.', 2568), 'ต.ช.'],
-    [had('ต.ม.', 2569), 'recent'],
-    [had('ช้างเผือกชั้น 3', 2560), 'unread'],
-    [had('เหรียญกาชาดสมนาคุณ', 2569), 'ต.ช.'],
-    [{penalties: [{name: 'ภาคทัณฑ์', on: '2026-12-01'}]}, 'ต.ช.'],
-    [{penalties: [{name: 'ตัดเงินเดือน', on: '2026-12-01'}], stands: 'suspended'}, 'suspended penalty'],
-    [{...skilled, levelSince: '2022-05-30'}, 'ต.ช.'],
-    [{...skilled, levelSince: '2022-05-31'}, 'next levelNot'],
-    [{...skilled, levelSince: null}, 'next levelUnknown'],
-    [{personnelType: 'ลูกจ้างประจำ', grade: null}, 'บ.ช.'],
-    [{personnelType: 'พนักงานราชการ', grade: 'professional'}, 'จ.ม.'],
-    [{personnelType: 'พนักงานราชการ', grade: null}, 'noGrade'],
-  ]
-  for (const [more, expected] of cases) t.is(textOf(more), expected, JSON.stringify(more))
-})
+quick(test)(
+  'an official qualifies for the highest class whose conditions are met, or else all unmet conditions are listed',
+  (t) => {
+    const skilled = {grade: 'ทั่วไป ชำนาญงาน', ...had('ต.ม.', 2560)}
+    const cases: [Partial<Career>, string][] = [
+      [{}, 'ต.ช.'],
+      [paid(22_140), 'ท.ม.'],
+      [paid(22_140, '2022-05-30'), 'ท.ช.'],
+      [paid(22_140, '2022-05-31'), 'ท.ม.'],
+      [{...paid(30_000), ...had('ทวีติยาภรณ์มงกุฎไทย', 2565)}, 'ท.ช.'],
+      [{...paid(30_000), ...had('ท.ม.', 2566)}, 'next paidNot'],
+      [had('ตช', 2560), 'next salaryNot'],
+      [had('ท.ช.', 2560), 'highest'],
+      [{enteredOn: '2022-05-30'}, 'ต.ช.'],
+      [{enteredOn: '2022-05-31'}, 'service'],
+      [had('ต.ม.', 2568), 'ต.ช.'],
+      [had('ต.ม.', 2569), 'recent'],
+      [had('ช้างเผือกชั้น 3', 2560), 'unread'],
+      [had('เหรียญกาชาดสมนาคุณ', 2569), 'ต.ช.'],
+      [{penalties: [{name: 'ภาคทัณฑ์', on: '2026-12-01'}]}, 'ต.ช.'],
+      [{penalties: [{name: 'ตัดเงินเดือน', on: '2026-12-01'}], stands: 'suspended'}, 'suspended penalty'],
+      [{...skilled, levelSince: '2022-05-30'}, 'ต.ช.'],
+      [{...skilled, levelSince: '2022-05-31'}, 'next levelNot'],
+      [{...skilled, levelSince: null}, 'next levelUnknown'],
+      [{personnelType: 'ลูกจ้างประจำ', grade: null}, 'บ.ช.'],
+      [{personnelType: 'พนักงานราชการ', grade: 'professional'}, 'จ.ม.'],
+      [{personnelType: 'พนักงานราชการ', grade: null}, 'noGrade'],
+    ]
+    for (const [more, expected] of cases) t.is(textOf(more), expected, JSON.stringify(more))
+  },
+)
 
-quick(test)('the decoration table covers every position level, and uses only class names that a personnel file accepts', (t) => {
-  for (const type of positionTypes) for (const level of levelsByPositionType[type]) t.truthy(terms.ladders[`${type} ${level}`])
-  for (const step of Object.values(terms.ladders).flat())
-    t.truthy(normaliseDecorationName(step.class) && normaliseDecorationName(step.after ?? step.class))
-  t.deepEqual(decorationNames.map(normaliseDecorationName), decorationNames)
-})
+quick(test)(
+  'the decoration table covers every position level, and uses only class names that a personnel file accepts',
+  (t) => {
+    for (const type of positionTypes)
+      for (const level of levelsByPositionType[type]) t.truthy(terms.ladders[`${type} ${level}`])
+    for (const step of Object.values(terms.ladders).flat())
+      t.truthy(normaliseDecorationName(step.class) && normaliseDecorationName(step.after ?? step.class))
+    t.deepEqual(decorationNames.map(normaliseDecorationName), decorationNames)
+  },
+)
 
 quick(test)('the service medal requires 25 years of service without a penalty', (t) => {
   const enteredOn = '2002-07-29'
   t.regex(checkMedalEligibility(career({enteredOn}), terms)?.decoration ?? '', /จักรพรรดิมาลา/)
   t.is(checkMedalEligibility(career({enteredOn: '2002-07-30'}), terms), null)
   t.is(checkMedalEligibility(career({enteredOn, ...had('ร.จ.พ.', 2569)}), terms), null)
-  t.is(checkMedalEligibility(career({enteredOn, penalties: [{name: 'ภาคทัณฑ์', on: '2005-01-01'}]}), terms)?.decoration, null)
+  t.is(
+    checkMedalEligibility(career({enteredOn, penalties: [{name: 'ภาคทัณฑ์', on: '2005-01-01'}]}), terms)?.decoration,
+    null,
+  )
 })
 
 const list = (view: string, year = 2570) => `/duties/decorations?year=${year}&view=${view}`
@@ -123,7 +139,8 @@ test('an official is not eligible while an earlier year’s nomination awaits th
 test('a long list is fully counted and paged by name, although personnel files are read in batches', async (t) => {
   const {deps, treasury, page} = await hrDesk(t)
   const names = Array.from({length: 260}, (_, at) => `ก${String(at).padStart(3, '0')}`)
-  for (const firstName of names.toReversed()) await insertTestOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
+  for (const firstName of names.toReversed())
+    await insertTestOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
   const from = async (count: number) => await page(`${list('not')}&from=${count}`)
   const namesIn = ({items}: {items: {name: string}[]}) => items.map(({name}) => /ก\d+/.exec(name)?.[0])
   const middle = await from(180)

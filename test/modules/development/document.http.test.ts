@@ -160,7 +160,12 @@ for (const [decoration, expected] of [
     const ids = `${official.id}-order`
     await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids})
     t.notRegex((await hr.getJson(`${path}/proposal`)).text, expected)
-    await postAcceptedForm(t, hr, '/duties/decorations?view=proposed', {ids, step: 'change', decoration, ground: 'ผลงานดีเด่น'})
+    await postAcceptedForm(t, hr, '/duties/decorations?view=proposed', {
+      ids,
+      step: 'change',
+      decoration,
+      ground: 'ผลงานดีเด่น',
+    })
     const request = String((await propose()).location?.split('?')[0])
     for (const address of [`${path}/proposal`, request, `${request}/print`])
       t.regex((await hr.getJson(address)).text, expected, address)

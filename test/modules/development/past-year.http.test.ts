@@ -41,7 +41,12 @@ test('a retired official’s course and plan can be recorded afterwards, but onl
     ['30/9/2569', 2569, 303],
     ['1/10/2569', 2570, 422],
   ] as const) {
-    const path = await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput({startsOn: day, endsOn: day}))
+    const path = await postAcceptedForm(
+      t,
+      hr,
+      `${developmentRootPath}/courses/new`,
+      courseInput({startsOn: day, endsOn: day}),
+    )
     t.is((await hr.post(`${path}/participants`, names)).status, status)
     t.is((await hr.post(`${developmentRootPath}/plans/new?year=${year}`, names)).status, status)
   }

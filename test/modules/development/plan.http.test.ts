@@ -1,27 +1,41 @@
 import test, {type ExecutionContext} from 'ava'
 import {can} from '#core'
-import {syncSuperiorsJob, individualPlanSubject} from '#modules/development/plan/plan.ts'
+import {individualPlanSubject, syncSuperiorsJob} from '#modules/development/plan/plan.ts'
 import {scheduleJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {appraisedOffice, courseInput, developmentRootPath, readDevelopmentPage, teamworkCompetency} from '../../support/development/development.ts'
+import {
+  appraisedOffice,
+  courseInput,
+  developmentRootPath,
+  readDevelopmentPage,
+  teamworkCompetency,
+} from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
   cultureOfficeName,
-  runJobsOrFail,
   moveOfficialToUnit,
-  provinceName,
   postWithCurrentVersion,
+  provinceName,
+  runJobsOrFail,
   treasury,
 } from '../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
-const activity = {need: teamworkCompetency, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
+const activity = {
+  need: teamworkCompetency,
+  way: 'ร่วมคณะทำงาน',
+  method: 'work',
+  startsOn: '5/4/2570',
+  endsOn: '5/4/2570',
+}
 
 async function agree(t: ExecutionContext, client: Client, plan: string) {
-  await postAcceptedForm(t, client, `${plan}/agreement`, {version: String((await readDevelopmentPage(client, plan)).version)})
+  await postAcceptedForm(t, client, `${plan}/agreement`, {
+    version: String((await readDevelopmentPage(client, plan)).version),
+  })
 }
 
 async function agreedPlan(t: ExecutionContext) {
@@ -43,7 +57,10 @@ test('a competency gap is hidden until the appraisal result is released; then it
     t.notRegex((await client.get(form)).text, /เริ่มจัดทำแผนพัฒนา/)
   }
   await tell()
-  const counted = (await readDevelopmentPage(hr, developmentRootPath)).needs.rows.map(({need, people}: never) => [need, people])
+  const counted = (await readDevelopmentPage(hr, developmentRootPath)).needs.rows.map(({need, people}: never) => [
+    need,
+    people,
+  ])
   t.deepEqual(Object.fromEntries(counted), {[teamworkCompetency]: 1, การใช้ตารางคำนวณ: 1})
   t.is((await readDevelopmentPage(colleague.client, developmentRootPath)).needs, null)
   t.is((await colleague.client.post(begin)).status, 404)
@@ -59,7 +76,11 @@ test('a competency gap is hidden until the appraisal result is released; then it
   )
   t.is(agree, null)
   t.is((await official.client.post(`${plan}/agreement`, {version: '2'})).status, 409)
-  await postAcceptedForm(t, hr, `${developmentRootPath}/edit`, {aims: 'พัฒนาทีม', budget: '29,999', staffBudget: '1,000,000'})
+  await postAcceptedForm(t, hr, `${developmentRootPath}/edit`, {
+    aims: 'พัฒนาทีม',
+    budget: '29,999',
+    staffBudget: '1,000,000',
+  })
   const paper = (await colleague.client.get(`${developmentRootPath}/plan/print`)).text
   t.regex(paper, /<p>สำนักงานจังหวัด<\/p>\s*<p>ข้อมูล ณ/)
   t.regex(paper, /ร้อยละ 2\.99 ของงบบุคลากร/)
@@ -128,7 +149,10 @@ test('the superior marks an activity as done or moves it to next year, and devel
   t.is((await readDevelopmentPage(hr, developmentRootPath)).tiles[3].value, '1')
   await postWithCurrentVersion(t, head.client, `${second}/follow-up`, {progress: 'moved', result: 'ติดงานเร่งด่วน'})
   t.is((await readDevelopmentPage(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
-  const next = await readDevelopmentPage(official.client, (await readDevelopmentPage(official.client, `${developmentRootPath}/plans?year=2571`)).own)
+  const next = await readDevelopmentPage(
+    official.client,
+    (await readDevelopmentPage(official.client, `${developmentRootPath}/plans?year=2571`)).own,
+  )
   t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
   await moveOfficialToUnit(deps, official.id, unit(cultureOfficeName), '2027-04-05')
   await scheduleJob(deps.db, {kind: syncSuperiorsJob})
@@ -143,7 +167,9 @@ test('concurrent requests to create the same individual or annual plan create on
   const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
   for (const {status} of begun) t.true([303, 409].includes(status), String(status))
   t.is((await readDevelopmentPage(hr, `${developmentRootPath}/plans`)).items.length, 1)
-  const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${developmentRootPath}/edit`, {aims, budget: '1'})))
+  const aims = await Promise.all(
+    ['ก', 'ข', 'ค'].map((aims) => hr.post(`${developmentRootPath}/edit`, {aims, budget: '1'})),
+  )
   t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
 })
 

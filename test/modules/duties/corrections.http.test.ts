@@ -73,7 +73,10 @@ test('only HR can withdraw ethics advice, and only the asker can then withdraw t
   t.is(await submitWithReason(hr, `${at}/withdrawal`), 303)
   t.is(await submitWithReason(head, `${at}/withdrawal`), 303)
   t.notRegex((await hr.get('/duties/ethics')).text, /รับได้ไหม/)
-  t.deepEqual([await submitWithReason(head, `${at}/withdrawal`), await submitWithReason(hr, `${at}/answer`)], [403, 403])
+  t.deepEqual(
+    [await submitWithReason(head, `${at}/withdrawal`), await submitWithReason(hr, `${at}/answer`)],
+    [403, 403],
+  )
 })
 
 test('an item’s completion and a link’s publication take their actual dates, and mistaken scores can be removed', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {runComplianceCheck, dutyPeriodId} from '#modules/compliance'
+import {dutyPeriodId, runComplianceCheck} from '#modules/compliance'
 import {listDutyItems} from '#modules/duties'
 import {dutyYearTables} from '#modules/duties/disposal/years.store.ts'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
@@ -37,7 +37,8 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
   const governor = await as('governor')
   const close = (id: string, reason = word) =>
     bySystem(async (tx) => {
-      for (const item of await listDutyItems(tx.db, id)) if (item.state === 'open') await waiveDutyItem(tx, item.id, null, reason)
+      for (const item of await listDutyItems(tx.db, id))
+        if (item.state === 'open') await waiveDutyItem(tx, item.id, null, reason)
       await closeDuty(tx, deps, id)
     })
   return {...office, ...hrDisposalActions(t, deps, {head: lister, chief, governor}), lister, chief, close}
@@ -191,26 +192,29 @@ onceOf(test)('disposal covers every table that references a duty year or its con
   t.deepEqual(await findReferencingTables(await testDeps(t), ['duty', ...tables]), tables.toSorted())
 })
 
-onceOf(test)('the example province’s pages still open after its duty years, gifts, advice and plans are destroyed', async (t) => {
-  t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince)
-  const nobody = await serve(t, deps)
-  const as = (account: string) => signedInClient(deps, nobody, account)
-  const head = await as('hr-head')
-  const chief = await as('head-of-office')
-  const governor = await as('governor')
-  const {on, destroyed} = hrDisposalActions(t, deps, {head, chief, governor})
-  on(runOut)
-  for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
-    for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)
-  t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
-  const years = await deps.db.selectFrom('duty').select('id').execute()
-  const pages = [
-    ...['/', '/trail', '/decisions', '/compliance', '/open', '/integrity/gifts', '/duties/ethics'],
-    ...['', '/calendar', '/measures', '/control', '/development', '/development/plans'].flatMap((page) =>
-      [2569, 2570].map((year) => `/duties${page}?year=${year}`),
-    ),
-    ...years.map(({id}) => `/duties/years/${id}`),
-  ]
-  t.deepEqual(await listBrokenPages([head, governor, await as('official')], pages), [])
-})
+onceOf(test)(
+  'the example province’s pages still open after its duty years, gifts, advice and plans are destroyed',
+  async (t) => {
+    t.timeout(240_000)
+    const deps = await seeded(t, exampleProvince)
+    const nobody = await serve(t, deps)
+    const as = (account: string) => signedInClient(deps, nobody, account)
+    const head = await as('hr-head')
+    const chief = await as('head-of-office')
+    const governor = await as('governor')
+    const {on, destroyed} = hrDisposalActions(t, deps, {head, chief, governor})
+    on(runOut)
+    for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
+      for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)
+    t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
+    const years = await deps.db.selectFrom('duty').select('id').execute()
+    const pages = [
+      ...['/', '/trail', '/decisions', '/compliance', '/open', '/integrity/gifts', '/duties/ethics'],
+      ...['', '/calendar', '/measures', '/control', '/development', '/development/plans'].flatMap((page) =>
+        [2569, 2570].map((year) => `/duties${page}?year=${year}`),
+      ),
+      ...years.map(({id}) => `/duties/years/${id}`),
+    ]
+    t.deepEqual(await listBrokenPages([head, governor, await as('official')], pages), [])
+  },
+)

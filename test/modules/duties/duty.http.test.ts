@@ -4,7 +4,7 @@ import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {resolveFiscalDate} from '#modules/duties/list/list.ts'
 import type {LivePageBlock} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
-import type {TestResponse, Client} from '../../support/app.ts'
+import type {Client, TestResponse} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
@@ -47,7 +47,10 @@ async function office(t: ExecutionContext) {
 quick(onceOf(test))('a due date falls in its fiscal year, or in the next one if it has a plus prefix', (t) => {
   const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
     const due = addDays('2001-01-01', days).slice(5)
-    t.deepEqual([fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))], [year, year + 1])
+    t.deepEqual(
+      [fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))],
+      [year, year + 1],
+    )
   })
   fc.assert(holds, {seed: 1, numRuns: 200})
   t.is(resolveFiscalDate(2569, '+10-31'), '2026-10-31')
@@ -97,15 +100,18 @@ test('a mid-year checklist change is previewed first, and applying it keeps answ
   t.is((await duty.item('ค')).state, 'open')
 })
 
-onceOf(test)('an invalid checklist file is reported with the error’s location, and the open year still works', async (t) => {
-  const {hr, list, duty} = await office(t)
-  list('development', 2570, [{...first, due: '02-30'}])
-  t.regex((await pageOf(hr, duty.address)).notice.text, /development\/2570\.json.*items\.0\.due/)
-  list('development', 2571, '{')
-  const refused = await hr.post('/duties/years/new', {kind: 'development', fiscalYear: '2571'})
-  t.is(refused.status, 409)
-  t.regex(refused.text, /2571\.json/)
-})
+onceOf(test)(
+  'an invalid checklist file is reported with the error’s location, and the open year still works',
+  async (t) => {
+    const {hr, list, duty} = await office(t)
+    list('development', 2570, [{...first, due: '02-30'}])
+    t.regex((await pageOf(hr, duty.address)).notice.text, /development\/2570\.json.*items\.0\.due/)
+    list('development', 2571, '{')
+    const refused = await hr.post('/duties/years/new', {kind: 'development', fiscalYear: '2571'})
+    t.is(refused.status, 409)
+    t.regex(refused.text, /2571\.json/)
+  },
+)
 
 test('completing an item requires all its requirements and evidence, and withdrawing the evidence reopens it', async (t) => {
   const {hr, duty, answer} = await office(t)
@@ -211,7 +217,9 @@ test('a generated page without content cannot be used as evidence', async (t) =>
   const {deps, duty, live, bySystem} = await office(t)
   live.blocks = null
   const {id} = await duty.item('ก')
-  await t.throwsAsync(bySystem((tx) => addDutyEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})))
+  await t.throwsAsync(
+    bySystem((tx) => addDutyEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})),
+  )
 })
 
 test('everyone in the province can read an item, but only its owner and the roles responsible for the duty can edit it', async (t) => {

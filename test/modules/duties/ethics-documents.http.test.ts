@@ -91,7 +91,10 @@ for (const kind of ['plan', 'report']) {
     const {hr, governor, duty, at, send, decide, printed} = await ethicsOffice(t)
     const editor = wordingPath(`ethics-${kind}-request`, duty.id)
     const {fields, version} = await readFormModel(hr, editor)
-    await postExpectingRedirect(t, hr, editor, {wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`, version: String(version)})
+    await postExpectingRedirect(t, hr, editor, {
+      wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`,
+      version: String(version),
+    })
     await send(`${kind}/proposal`)
     t.is(await decide(), 303)
     t.regex(await printed(kind), new RegExp(`ถ้อยคำของจังหวัด.*${governor.caller.actor.name}`))
@@ -106,7 +109,12 @@ for (const kind of ['plan', 'report']) {
     for (const each of [kind, other]) t.is((await sendWithScan(hr, `${at}/${each}/from-paper`, paper)).status, 303)
     const entries = deps.db.selectFrom('paperRecord').select('id').where('act', '=', `ethics-${kind}-approved`)
     const entry = `/recorded-later/${(await entries.executeTakeFirstOrThrow()).id}`
-    await postExpectingRedirect(t, hr, `${entry}/correction`, {...paper, doneOn: '21/10/2569', reason: 'พิมพ์ผิด', version: '1'})
+    await postExpectingRedirect(t, hr, `${entry}/correction`, {
+      ...paper,
+      doneOn: '21/10/2569',
+      reason: 'พิมพ์ผิด',
+      version: '1',
+    })
     t.regex(await printed(kind), /2026-10-21/)
     await postExpectingRedirect(t, hr, `${entry}/withdrawal`, {reason: 'ผิดปี', version: '2'})
     const {documents} = await readPmqaPanel(hr, duty.address)

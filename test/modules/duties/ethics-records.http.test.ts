@@ -46,7 +46,10 @@ test('the annual report says “none” rather than “not recorded” only once
 
 test('a recorded ethics breach is counted, with a note that the records do not cover the whole year', async (t) => {
   const {deps, hr, agency, live} = await office(t)
-  await hr.postJson(`/duties/ethics/breaches/of/${await insertTestOfficial(deps, agency)}`, {...breach, orderedOn: '9/6/2569'})
+  await hr.postJson(`/duties/ethics/breaches/of/${await insertTestOfficial(deps, agency)}`, {
+    ...breach,
+    orderedOn: '9/6/2569',
+  })
   t.regex(await live('ethics-report'), /1 มิ\.ย\. 2569 ตัวเลขจึงไม่ครบ.*ตักเตือน \| 1/s)
   await setRecordsBeginDate(deps, 'records.ethics', '2026-10-01')
   t.regex(await live('ethics-report'), /จึงไม่ทราบจำนวน.*ตักเตือน \| 1/s)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {committeeRequirementsOn} from '#modules/committee/committee/committee-kind.ts'
-import {countSeatsByCapacity} from '#modules/committee/committee/standing.ts'
+import {countSeatsByCapacity} from '#modules/committee/committee/seat-status.ts'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
@@ -84,7 +84,10 @@ test('future activities are neither accepted nor shown, and a report cannot be s
   await hr.postJson(`${at}/activity`, activity)
   const told = async (day: string) =>
     JSON.stringify(
-      await generateLivePage({...deps, clock: fixedDateClock(day)}, deps.db, province, {page: 'ethics-code', fiscalYear: 2569}),
+      await generateLivePage({...deps, clock: fixedDateClock(day)}, deps.db, province, {
+        page: 'ethics-code',
+        fiscalYear: 2569,
+      }),
     ).includes(activity.title)
   t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
 })
@@ -128,6 +131,10 @@ quick(onceOf(test))(
       members.reduce((sum, {most}) => sum + Number(most), 0),
       12,
     )
-    t.like(countSeatsByCapacity(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
+    t.like(countSeatsByCapacity(['chair', 'member', 'member'], kind).at(-1), {
+      capacity: 'member',
+      have: 2,
+      state: 'over',
+    })
   },
 )

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {listDutyItems} from '#modules/duties'
 import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
-import type {TestResponse, Client} from '../../support/app.ts'
+import type {Client, TestResponse} from '../../support/app.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink} from '../../support/duties/openness.ts'
-import {readPmqaPanel, pmqaOffice} from '../../support/duties/pmqa.ts'
+import {pmqaOffice, readPmqaPanel} from '../../support/duties/pmqa.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()

@@ -1,6 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {toIndicatorScore, findPmqaBand, exactScore, roundToHundredths, calculatePmqaItemScore, calculatePmqaTotals} from '#modules/duties/pmqa/score.ts'
+import {
+  calculatePmqaItemScore,
+  calculatePmqaTotals,
+  exactScore,
+  findPmqaBand,
+  roundToHundredths,
+  toIndicatorScore,
+} from '#modules/duties/pmqa/score.ts'
 import list from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 
 const {levels} = list.more

@@ -8,7 +8,7 @@ import {pmqaPageLimits, pmqaProfileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {readFormModel, readPmqaPanel, pmqaOffice, pmqaAnswerTexts} from '../../support/duties/pmqa.ts'
+import {pmqaAnswerTexts, pmqaOffice, readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
 import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
@@ -93,27 +93,30 @@ test('all validation errors of an answer are shown at once', async (t) => {
   for (const name of Object.keys(pmqaAnswerTexts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
-quick(test)('a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage', async (t) => {
-  const office = await pmqaOffice(t)
-  const {deps, province, hr, year, step, post, answer, decide} = office
-  const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
-  const stands = async () => (await readPmqaPanel(hr, year.address)).stage
-  const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
-  const {address: path} = await answer('1.1', all)
-  t.is(await refused('submission', {submittedOn: today(office)}), 409)
-  await step('review')
-  t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
-  await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
-  t.deepEqual([await stands(), await live()], ['drafting', null])
-  await submitted(office)
-  t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
-  t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
-  t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
-  await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
-  t.is(await stands(), 'assessed')
-  t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
-  t.is(await refused('amendment', {reason: 'แก้'}), 409)
-})
+quick(test)(
+  'a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage',
+  async (t) => {
+    const office = await pmqaOffice(t)
+    const {deps, province, hr, year, step, post, answer, decide} = office
+    const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
+    const stands = async () => (await readPmqaPanel(hr, year.address)).stage
+    const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
+    const {address: path} = await answer('1.1', all)
+    t.is(await refused('submission', {submittedOn: today(office)}), 409)
+    await step('review')
+    t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
+    await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
+    t.deepEqual([await stands(), await live()], ['drafting', null])
+    await submitted(office)
+    t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
+    t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
+    t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
+    await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
+    t.is(await stands(), 'assessed')
+    t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
+    t.is(await refused('amendment', {reason: 'แก้'}), 409)
+  },
+)
 
 test('the approval request and the printout state the source of the shipped check points', async (t) => {
   const {deps, hr, governor, step, answer} = await pmqaOffice(t, 2570, {isConfirmed: false})
@@ -146,7 +149,11 @@ test('an item that lost its evidence after the review can be completed with othe
   t.is((await hr.get(`${path}/answer`)).status, 404)
   await submitted(office)
   await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
-  await postExpectingRedirect(t, hr, `${path}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
+  await postExpectingRedirect(t, hr, `${path}/link`, {
+    title: 'ฉบับที่ถูก',
+    url: 'https://www.example.org/1',
+    onDay: today(office),
+  })
   t.like((await hr.getJson(path)).json(), {state: 'open', next: [{name: 'answer'}]})
   const {version, demands} = (await hr.getJson(path)).json()
   await hr.postJson(`${path}/answer`, {version, met: Object.keys(demands), done: 'yes'})

@@ -32,7 +32,11 @@ test('an authorised reader who moves to another unit loses access, and the case 
   const {kind, move, night} = await setUpDepartures(t, office, office.nobody)
   const {id, address} = await office.docket()
   const reader = await colleague('อ่าน ตรวจดี', ['auditor'])
-  await postAcceptedForm(t, head, `${address}/readers/new`, {account: reader.accountId, letter: '1/2570', untilOn: '1/3/2570'})
+  await postAcceptedForm(t, head, `${address}/readers/new`, {
+    account: reader.accountId,
+    letter: '1/2570',
+    untilOn: '1/3/2570',
+  })
   await postAcceptedForm(t, head, `${address}/complainant/custodian`, {accountId: reader.accountId})
   await deps.db.updateTable('docketDuty').set({recordedAt: '2026-10-01T03:00:00.000Z'}).execute()
   t.like(await (await kind('integrity', 'caseDutyByOrder')).of(reader), [{id, secret: true}])

@@ -1,11 +1,18 @@
 // Tests that a disciplinary order matches the resolution and the law, and has a unique number.
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
-import {newStepPath, docketStepPath} from '#modules/integrity/docket/docket.ts'
+import {docketStepPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
-import {offenceInput, salaryDeductionInput, decidingOffice, salaryReductionInput, reprimandInput, appealRulingInput} from '../../support/services/decided.ts'
+import {
+  appealRulingInput,
+  decidingOffice,
+  offenceInput,
+  reprimandInput,
+  salaryDeductionInput,
+  salaryReductionInput,
+} from '../../support/services/disciplinary-decisions.ts'
 
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
@@ -80,10 +87,15 @@ test('the cited section must match the penalty’s severity and be on the office
   const slight = await minor()
   const grave = await serious('ปลดออก', await colleague('ร้าย แรงจริง'))
   for (const section of ['85 (5)', 'ม.๘๕(๕)', '82 (2) และ 85 (5)', 'ตามระเบียบ'])
-    t.deepEqual(listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section})), ['section'], section)
-  t.deepEqual(listInvalidFields(await grave.send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', section: '82 (2)'})), [
-    'section',
-  ])
+    t.deepEqual(
+      listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section})),
+      ['section'],
+      section,
+    )
+  t.deepEqual(
+    listInvalidFields(await grave.send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', section: '82 (2)'})),
+    ['section'],
+  )
   await grave.take('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', section: 'มาตรา 85 (7) ประกอบมาตรา 82 (2)'})
 
   const administrator = await colleague('ดูแล ระบบดี', ['administrator'])
@@ -91,7 +103,9 @@ test('the cited section must match the penalty’s severity and be on the office
   t.is((await administrator.postJson('/settings/integrity.offenceSections', list)).status, 200)
   const form = (await officer.get(newStepPath(slight.id, 'penalty-ordered'))).text
   t.deepEqual([form.includes('value="82 (2)"'), form.includes('value="85 (1)"')], [true, false])
-  t.deepEqual(listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section: '28 (2)'})), ['section'])
+  t.deepEqual(listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section: '28 (2)'})), [
+    'section',
+  ])
   await slight.take('penalty-ordered', {...salaryDeductionInput, section: 'มาตรา 82(2)'})
 })
 
@@ -144,7 +158,11 @@ async function lowered(t: ExecutionContext, first: Record<string, string>, secon
 }
 
 test('an expulsion reduced to a dismissal keeps its effective date', async (t) => {
-  const {note, paper, order} = await lowered(t, {...offenceInput, penalty: 'ไล่ออก'}, {...offenceInput, penalty: 'ปลดออก'})
+  const {note, paper, order} = await lowered(
+    t,
+    {...offenceInput, penalty: 'ไล่ออก'},
+    {...offenceInput, penalty: 'ปลดออก'},
+  )
   t.like([order, note], [{orderedOn: '2027-06-10', effectiveOn: '2027-01-15'}, {from: '2027-01-15'}])
   t.regex(paper, /ลงโทษปลด นายผิด วินัยจริง ออกจากราชการ ตั้งแต่วันที่ 15 มกราคม/)
 })

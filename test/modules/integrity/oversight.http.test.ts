@@ -2,7 +2,7 @@ import test from 'ava'
 import {docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
-import {decidingOffice, salaryReductionInput} from '../../support/services/decided.ts'
+import {decidingOffice, salaryReductionInput} from '../../support/services/disciplinary-decisions.ts'
 
 const order = {...salaryReductionInput, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
 

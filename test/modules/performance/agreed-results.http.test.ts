@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {readWordPart} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {
-  caseCountIndicatorInput,
   agreementDashboardUrl,
+  caseCountIndicatorInput,
   download,
-  fetchPageHtml,
   downloadWordText,
+  fetchPageHtml,
   outdatedNoticePattern,
   postResultsGrid,
   previewResultsImport,
@@ -68,7 +68,10 @@ test('every page with a verified score warns of an agency’s later correction u
   await assertWarned(true)
   t.regex(await downloadWordText(governor, agreementDashboardUrl), /ได้คะแนน 3\.10.*จะได้ 2\.60 คะแนน.*รวมผลได้ 36/)
   t.notRegex((await readAgreementPage(governor, agreementDashboardUrl)).shown.source, /ตรวจแล้ว/)
-  t.regex(await readWordPart(await download(governor, `${agreementDashboardUrl}/export.xlsx`), 'xl/worksheets/sheet1.xml'), outdatedNoticePattern)
+  t.regex(
+    await readWordPart(await download(governor, `${agreementDashboardUrl}/export.xlsx`), 'xl/worksheets/sheet1.xml'),
+    outdatedNoticePattern,
+  )
   t.deepEqual(await htmlProblems(await fetchPageHtml(governor, agreementDashboardUrl)), [])
   t.is(await downloadWordText(governor, report), issued, 'the issued paper stays')
   await step(hr, report, 'verification/withdrawal')
@@ -97,7 +100,10 @@ test('the agreed roll-up method is enforced in the grid, the single result form 
     (await hr.client.post(`${indicator}/results/6`, {value: '41', version: '0'})).text,
     /วิธีรวมผลในคำรับรองคือ 20\.5/,
   )
-  t.regex((await previewResultsImport(hr, report, `${caseCountIndicatorInput.name},41,`)).items[0].problems[0], /วิธีรวมผลในคำรับรองคือ 20\.5/)
+  t.regex(
+    (await previewResultsImport(hr, report, `${caseCountIndicatorInput.name},41,`)).items[0].problems[0],
+    /วิธีรวมผลในคำรับรองคือ 20\.5/,
+  )
   await reopen(farming)
   await postExpectingRedirect(t, hr.client, `${indicator}/results/6`, {value: '21', version: '0'})
   await send(hr, report)
@@ -156,7 +162,11 @@ test('an indicator that is not yet due has no score or weight, and a due indicat
   t.regex(await downloadWordText(governor, report), /ได้คะแนน 4\.00.*ยังไม่ถึงกำหนดวัดผล น้ำหนักร้อยละ 24\.5/)
   const next = `${path}/reports/9`
   t.is((await postResultsGrid(clerk, next, later(1))).status, 422, 'it had a result before')
-  await postExpectingRedirect(t, clerk.client, (await previewResultsImport(clerk, next, `${items[2].name},,ยังไม่ถึงกำหนด`)).apply.action)
+  await postExpectingRedirect(
+    t,
+    clerk.client,
+    (await previewResultsImport(clerk, next, `${items[2].name},,ยังไม่ถึงกำหนด`)).apply.action,
+  )
   t.like((await readAgreementPage(clerk, next)).items[2], {value: 'ยังไม่ถึงกำหนดวัดผล'})
   await deps.db.updateTable('agreementReport').set({endsOn: '2027-04-01'}).where('period', '=', 9).execute()
   t.is((await postResultsGrid(clerk, `${path}/reports/12`, later(3))).status, 422, 'the last period')
@@ -170,7 +180,10 @@ test('a falling cumulative figure requires confirmation, but a ratio that falls 
   await postResultsGrid(clerk, report, {numerator1: '206', denominator1: '250', value2: '22'})
   t.regex((await postResultsGrid(clerk, next, {numerator1: '90', denominator1: '100'})).text, /ลดลงจาก 206/)
   t.is((await postResultsGrid(clerk, next, {numerator1: '210', denominator1: '300'})).status, 303)
-  t.regex((await previewResultsImport(clerk, next, `${caseCountIndicatorInput.name},14,`)).apply.follows[0], /ลดลงจาก 22/)
+  t.regex(
+    (await previewResultsImport(clerk, next, `${caseCountIndicatorInput.name},14,`)).apply.follows[0],
+    /ลดลงจาก 22/,
+  )
   const asked = await postResultsGrid(clerk, next, {value2: '14'})
   t.regex(asked.text, /ลดลงจาก 22 ในรอบ 6 เดือน เป็น 14/)
   t.is((await asked.again()).status, 303)
@@ -191,7 +204,10 @@ test('documents show who signed and when, and a score changed by an amendment al
     reason: 'เป้าหมายรายรอบ',
     version: String((await pageVersion(path)).version),
   })
-  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].measure, {prorated: 'yes', version: '1'})
+  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].measure, {
+    prorated: 'yes',
+    version: '1',
+  })
   await proposed(path)
   const changed = await downloadWordText(hr, path)
   t.regex(changed, /ฉบับแก้ไขครั้งที่ 1.*5 เมษายน พ\.ศ\. 2570/)

@@ -4,13 +4,13 @@ import {scoreAndReviewAppraisal, screeningCommittee} from '../../support/integri
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
-  runJobsOrFail,
   loadOfficialAppraisal,
-  uniformLevelsInput,
   openRound,
-  provinceName,
   postWithCurrentVersion,
+  provinceName,
+  runJobsOrFail,
   treasury,
+  uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 
 const reason = 'บันทึกผิด'
@@ -45,7 +45,12 @@ test('HR can undo an acknowledgement, the reviews or the scores, and the personn
   await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   await post({step: 'scores'})
   t.is((await hr.get(correct)).status, 409)
-  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('5'))
+  await postWithCurrentVersion(
+    t,
+    head.client,
+    `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`,
+    uniformLevelsInput('5'),
+  )
   await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   await postAcceptedForm(t, hr, `${round}/results`)
   t.regex((await file())[0].beside, /100\.00/)
@@ -75,7 +80,8 @@ test('a screening committee’s opinion can be withdrawn, and the decision on it
   await postWithCurrentVersion(t, hr, `${round}/screening`, {committeeId})
   const {id, roundId} = await form()
   const opinion = async () => (await hr.getJson(`/appraisal/calibration?round=${roundId}`)).json().screening.opinions[0]
-  const object = () => postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form: id, agrees: 'no', opinion: 'สูงไป'})
+  const object = () =>
+    postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form: id, agrees: 'no', opinion: 'สูงไป'})
   await object()
   t.is((await member.post((await opinion()).withdraw, {reason})).status, 403)
   await postAcceptedForm(t, secretary, (await opinion()).withdraw, {reason})

@@ -1,6 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type CascadeIndicatorRef, type CascadeNode, calculateCascadeCoverage, sumUnassignedWeight} from '#modules/performance/cascade/coverage.ts'
+import {
+  type CascadeIndicatorRef,
+  type CascadeNode,
+  calculateCascadeCoverage,
+  sumUnassignedWeight,
+} from '#modules/performance/cascade/coverage.ts'
 import type {AgreementLevel} from '#modules/performance/framework/framework.ts'
 
 type Agreement = {id: string; level: AgreementLevel}

@@ -5,16 +5,16 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {clientForAccountId, person} from '../../support/people.ts'
 import {agreementIndicatorInputs, agreementOffice} from '../../support/performance/agreements.ts'
 import {
+  appraisalIndicatorInput,
   appraisalOffice,
   cultureOfficeName,
   loadOfficialAppraisal,
-  appraisalIndicatorInput,
-  uniformLevelsInput,
   openRound,
   postWithCurrentVersion,
   treasury,
+  uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
-import {setUpDepartures, responsibilityHolder} from '../../support/personnel/departures.ts'
+import {responsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
 import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
@@ -184,9 +184,16 @@ test('a submitted agreement is not concluded in the name of a head who left befo
 test('a head who moves in after the end of a round can be named to score it', async (t) => {
   const {deps, hr, id, official, otherHead, form} = await endedRound(t)
   const officialId = otherHead.id
-  await recordAndEnforceOrder(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, {officialId, otherOffice: 'นครพนม'})
+  await recordAndEnforceOrder(
+    t,
+    deps,
+    hr,
+    {kind: 'move-out', effectiveOn: '1/2/2570'},
+    {officialId, otherOffice: 'นครพนม'},
+  )
   const path = `${(await form(official)).share()}/assessor`
-  const assign = async () => (await submitWithOverrides(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
+  const assign = async () =>
+    (await submitWithOverrides(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
   t.is(await assign(), 422)
   const post = {officialId, toUnitId: id(cultureOfficeName), toPositionNumber: '55'}
   await recordAndEnforceOrder(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)

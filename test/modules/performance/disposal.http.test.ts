@@ -11,18 +11,23 @@ import {htmlProblems} from '../../support/html.ts'
 import {screeningCommittee} from '../../support/integrity/screening.ts'
 import {person} from '../../support/people.ts'
 import {
-  appraisalOffice,
-  runJobsOrFail,
-  loadOfficialAppraisal,
   appraisalIndicatorInput,
-  uniformLevelsInput,
+  appraisalOffice,
+  loadOfficialAppraisal,
   openRound,
-  provinceName,
   postWithCurrentVersion,
+  provinceName,
+  runJobsOrFail,
   treasury,
+  uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
-import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
-import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows, findTablesContaining} from '../../support/privacy/remains.ts'
+import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
+import {
+  findColumnsMatching,
+  findRowsContaining,
+  findTablesContaining,
+  tablesOfMatchingRows,
+} from '../../support/privacy/remains.ts'
 
 const word = 'ควายเผือก'
 const day = '5/4/2570'
@@ -43,9 +48,18 @@ async function toldRound(t: ExecutionContext) {
   const round = await openRound(t, office)
   await postAcceptedForm(t, hr, `${round}/reminders/agree`)
   const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
-  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, name0: word, target0: word, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {
+    ...appraisalIndicatorInput,
+    name0: word,
+    target0: word,
+    agreed: 'yes',
+  })
   await postAcceptedForm(t, official.client, `${path}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
-  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...uniformLevelsInput('5'), comment: word, result1Note: word})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {
+    ...uniformLevelsInput('5'),
+    comment: word,
+    result1Note: word,
+  })
   await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'no', reason: word})
   await deps.db
     .updateTable('appraisal')
@@ -59,7 +73,13 @@ async function toldRound(t: ExecutionContext) {
   await deps.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
   await postAcceptedForm(t, hr, `${round}/results`)
   await postWithCurrentVersion(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
-  await postAcceptedForm(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
+  await postAcceptedForm(t, hr, `${round}/honours`, {
+    publishedOn: day,
+    number: word,
+    percent0: '3.5',
+    percent1: '3',
+    version: '0',
+  })
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const steps = disposalListActions(t, deps, {chief: await as('head-of-office'), governor})
@@ -72,7 +92,8 @@ async function toldRound(t: ExecutionContext) {
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(hr, 'appraisal'),
     object: () => postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
-    grieve: () => postAcceptedForm(t, official.client, `${path}/grievances`, {reason: word, filedOn: day, filedWith: word}),
+    grieve: () =>
+      postAcceptedForm(t, official.client, `${path}/grievances`, {reason: word, filedOn: day, filedWith: word}),
     async decide(decidedOn: string) {
       const {id} = await deps.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
       await postWithCurrentVersion(t, hr, `${path}/grievances/${id}`, {outcome: word, decidedOn})

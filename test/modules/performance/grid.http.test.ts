@@ -1,8 +1,13 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../support/html.ts'
-import {readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {caseCountIndicatorInput, indicatorFormulaInput, postResultsGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
+import {
+  caseCountIndicatorInput,
+  indicatorFormulaInput,
+  postResultsGrid,
+  resultsOffice,
+} from '../../support/performance/period-results.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const errorsIn = ({text}: {text: string}) => (text.match(/class="field-error/g) ?? []).length
@@ -86,7 +91,11 @@ test('an implausible result (824 %, or ten times the previous period’s value) 
     confirmed: 'none',
   })
   t.regex(single.text, /เป็นร้อยละ แต่ผลที่กรอกคือ 824/)
-  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน\n${caseCountIndicatorInput.name},320\n`)}
+  const file = {
+    field: 'file',
+    name: 'ผล.csv',
+    bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน\n${caseCountIndicatorInput.name},320\n`),
+  }
   const {location} = await clerk.client.upload(`${path}/imports/9`, {}, file)
   t.regex((await readAgreementPage(clerk, location ?? '')).apply.follows[0], /สิบเท่า/)
 })
@@ -110,7 +119,12 @@ test('period targets are validated, converted when the scale changes, and locked
   await postExpectingRedirect(t, hr.client, second.href, {...caseCountIndicatorInput, version: '4'})
   const parties = {makerName: 'ก', makerPost: 'ข', receiverName: 'ค', receiverPost: 'ง'}
   const version = String((await pageVersion(path)).version)
-  await postExpectingRedirect(t, hr.client, `${path}/terms`, {...parties, scale: '50-75-100', periods: ['6', '12'], version})
+  await postExpectingRedirect(t, hr.client, `${path}/terms`, {
+    ...parties,
+    scale: '50-75-100',
+    periods: ['6', '12'],
+    version,
+  })
   const report = await signedOnPaper(path)
   t.regex((await hr.client.get(`${path}/print`)).text, /ตัวชี้วัดที่ 2: เป้าหมายรอบ 6 เดือน 24 \/ 32 \/ 40/)
   t.is((await hr.client.post(second.measure, {version: '6'})).status, 409, 'what is signed is not changed by hand')
@@ -132,7 +146,10 @@ test('a signed change gives a running agreement its period targets, and its resu
   const {newEdition} = await deps.db.selectFrom('agreementChange').select('newEdition').executeTakeFirstOrThrow()
   const older = newEdition.replace(/,"(periodTargets|fraction)":null/g, '')
   await deps.db.updateTable('agreementChange').set({newEdition: older}).execute()
-  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].measure, {prorated: 'yes', version: '1'})
+  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].measure, {
+    prorated: 'yes',
+    version: '1',
+  })
   t.is((await readAgreementPage(hr, `${path}/reports/6`)).score, '2.20')
   await proposed(path)
   t.is((await readAgreementPage(hr, `${path}/reports/6`)).score, '5.00')
@@ -145,7 +162,11 @@ test('results that agencies submitted are offered to the province as a roll-up, 
   await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
   const agreements = below.map((path) => path.split('/')[2] ?? '')
   for (const each of (await readAgreementPage(hr, top)).indicators.slice(0, 2))
-    await postExpectingRedirect(t, hr.client, `/indicators/${each.id}/carriers`, {agreements, weight: '50', rollUp: 'sum'})
+    await postExpectingRedirect(t, hr.client, `/indicators/${each.id}/carriers`, {
+      agreements,
+      weight: '50',
+      rollUp: 'sum',
+    })
   const report = await signedOnPaper(top)
   const treasury = await signedOnPaper(below[0] ?? '')
   const farming = await signedOnPaper(below[1] ?? '')

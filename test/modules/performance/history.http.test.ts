@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
-import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {

@@ -1,5 +1,10 @@
 import test from 'ava'
-import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {
+  agreementIndicatorInputs,
+  agreementOffice,
+  postExpectingRedirect,
+  readAgreementPage,
+} from '../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
@@ -10,7 +15,10 @@ test('an official signs their personal agreement by submitting it, and the head 
   const {head, governor, hr, staff, deps, unitId} = office
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'หก'})
   const official = await staff(null, 'นายหก', {officialId})
-  const pagePath = await postExpectingRedirect(t, official.client, '/agreements', {kind: 'agency.person', fiscalYear: '2570'})
+  const pagePath = await postExpectingRedirect(t, official.client, '/agreements', {
+    kind: 'agency.person',
+    fiscalYear: '2570',
+  })
   await postExpectingRedirect(t, official.client, `${pagePath}/indicators`, whole)
   const version = async () => String((await office.pageVersion(pagePath)).version)
   const unsigned = await hr.client.post(`${pagePath}/proposal`, {version: await version()})
@@ -19,7 +27,9 @@ test('an official signs their personal agreement by submitting it, and the head 
   t.is((await signRequestOnScreen(office, head, paper, {outcome: 'sign'})).status, 303)
   t.is((await readAgreementPage(official, pagePath)).badge.label, 'ลงนามครบแล้ว')
 
-  const colleague = await staff(null, 'นายเจ็ด', {officialId: await insertTestOfficial(deps, unitId, {firstName: 'เจ็ด'})})
+  const colleague = await staff(null, 'นายเจ็ด', {
+    officialId: await insertTestOfficial(deps, unitId, {firstName: 'เจ็ด'}),
+  })
   const contact = await staff('agency-hr-clerk', 'เจ้าหน้าที่', {unitId})
   const administrator = await staff('administrator', 'ผู้ดูแลระบบ')
   const [{href}] = (await readAgreementPage(official, pagePath)).indicators

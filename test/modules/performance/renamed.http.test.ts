@@ -1,5 +1,5 @@
 import test from 'ava'
-import {agreementOffice, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {agreementOffice, postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
 
 test('an agreement shows its agency’s new name only if the renaming took effect by the end of its fiscal year', async (t) => {
   const {deps, hr, unitId, drafted} = await agreementOffice(t)

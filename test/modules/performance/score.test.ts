@@ -1,7 +1,12 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {formatDecimal, formatScore, readDecimal, multiplyDivideRounded} from '#modules/performance/decimal.ts'
-import {levelPoints, calculateIndicatorScore, convertTargetsToScale, calculateWeightedScore} from '#modules/performance/indicator/score.ts'
+import {formatDecimal, formatScore, multiplyDivideRounded, readDecimal} from '#modules/performance/decimal.ts'
+import {
+  calculateIndicatorScore,
+  calculateWeightedScore,
+  convertTargetsToScale,
+  levelPoints,
+} from '#modules/performance/indicator/score.ts'
 
 const units = (...values: number[]) => values.map((value) => value * 10_000)
 

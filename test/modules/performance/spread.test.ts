@@ -1,6 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {buildHistogramColumns, buildStackedBarSegments, calculateScoreDistribution} from '#modules/performance/calibration/spread/spread.ts'
+import {
+  buildHistogramColumns,
+  buildStackedBarSegments,
+  calculateScoreDistribution,
+} from '#modules/performance/calibration/spread/spread.ts'
 import type {RatingBand} from '#modules/performance/round/scheme.ts'
 
 test('the mean score is weighted by the number of forms, and each grade has its count', (t) => {

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {
-  rankAtRiskIndicators,
   findLatestEndedPeriod,
-  getReportingPeriodEnd,
-  scoreAgreements,
   getIndicatorStatus,
   getIndicatorTrend,
-} from '#modules/performance/dashboard/standing.ts'
+  getReportingPeriodEnd,
+  rankAtRiskIndicators,
+  scoreAgreements,
+} from '#modules/performance/dashboard/scoring.ts'
 import type {YearAgreement, YearIndicator, YearResult} from '#modules/performance/dashboard/year.store.ts'
 
 const result = (indicatorId: string, period: number, score: number, value: number | null = 0): YearResult => ({

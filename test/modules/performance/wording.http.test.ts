@@ -4,8 +4,8 @@ import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
-import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {appraisalOffice, openRound, provinceName, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {appraisalOffice, openRound, postWithCurrentVersion, provinceName} from '../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -64,7 +64,8 @@ test('a clause that is added to an agreement is in the request and in the archiv
   const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
   const agreement = await drafted()
   t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
-  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${agreement}/indicators`, each)
+  for (const each of agreementIndicatorInputs)
+    await postExpectingRedirect(t, hr.client, `${agreement}/indicators`, each)
   t.notRegex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
   const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {submitWithReason} from '../../support/retype.ts'
 
@@ -67,7 +67,10 @@ test('withdrawing an answered OCSC letter first removes its answer, and a second
 test('HR can reopen a correction request that was rejected by mistake', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const owner = await as({officialId: official.id})
-  t.is(await submitWithReason(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}), 303)
+  t.is(
+    await submitWithReason(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}),
+    303,
+  )
   const at = `/personnel/correction-requests/${(await deps.db.selectFrom('correctionRequest').selectAll().executeTakeFirstOrThrow()).id}`
   for (const {status, text} of [
     await hr.get(`${at}/reopening`),
@@ -214,7 +217,11 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
     const otherHr = await as({roles: ['hr-officer'], unitId})
     await as({roles: ['hr-officer'], officialId: official.id})
-    await postOfficialCorrection(hr, official.id, table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId})
+    await postOfficialCorrection(
+      hr,
+      official.id,
+      table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId},
+    )
     t.notRegex((await administrator.get('/')).text, lostRoles)
     const {id} = await deps.db
       .selectFrom('account')

@@ -6,7 +6,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, correctionForm} from '../../support/personnel/official-form.ts'
+import {correctionForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
@@ -39,7 +39,10 @@ test('the education shown in the file and the export follows a degree entry when
 test('neither the edit form nor an import copies a recorded degree into the education field or overrides it', async (t) => {
   const {deps, hr, official, caller, exported, file} = await graduate(t)
   t.is((await postOfficialCorrection(hr, official.id, {phone: '042-111-111'})).status, 303)
-  t.regex((await postOfficialCorrection(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./)
+  t.regex(
+    (await postOfficialCorrection(hr, official.id, {education: 'ปวส.'})).text,
+    /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./,
+  )
   t.like(await importOfficials(deps, caller, await exported()), {unchanged: 1, warnings: []})
   const stale = [
     'เลขประจำตัวประชาชน,คำนำหน้า,ชื่อ,นามสกุล,วันเกิด,วันบรรจุ,หน่วยงาน,วุฒิการศึกษา',
@@ -68,34 +71,41 @@ test('the printed record falls back to the education field when the file has no 
 
 const degree = (educationLevel: string) => ({details: {educationLevel, degree: 'ก'}})
 
-quick(test)('a recorded degree replaces the free-text education only if that text is recognised as a lower level', (t) => {
-  const cases: [string | null, string][] = [
-    [null, 'ปริญญาตรี ก'],
-    ['ปวส.', 'ปริญญาตรี ก'],
-    ['ม.6', 'ปริญญาตรี ก'],
-    ['ต่ำกว่าปริญญาตรี', 'ปริญญาตรี ก'],
-    ['ป.ตรี', 'ป.ตรี'],
-    ['ศศ.บ. ม.ขอนแก่น', 'ศศ.บ. ม.ขอนแก่น'],
-    ['รป.ม.', 'รป.ม.'],
-    ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
-    ['MBA', 'ปริญญาตรี ก / MBA'],
-  ]
-  for (const [typed, expected] of cases) t.is(formatHighestEducation(typed, [degree('bachelor'), degree('diploma')]), expected)
-  t.is(formatHighestEducation('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
-})
+quick(test)(
+  'a recorded degree replaces the free-text education only if that text is recognised as a lower level',
+  (t) => {
+    const cases: [string | null, string][] = [
+      [null, 'ปริญญาตรี ก'],
+      ['ปวส.', 'ปริญญาตรี ก'],
+      ['ม.6', 'ปริญญาตรี ก'],
+      ['ต่ำกว่าปริญญาตรี', 'ปริญญาตรี ก'],
+      ['ป.ตรี', 'ป.ตรี'],
+      ['ศศ.บ. ม.ขอนแก่น', 'ศศ.บ. ม.ขอนแก่น'],
+      ['รป.ม.', 'รป.ม.'],
+      ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
+      ['MBA', 'ปริญญาตรี ก / MBA'],
+    ]
+    for (const [typed, expected] of cases)
+      t.is(formatHighestEducation(typed, [degree('bachelor'), degree('diploma')]), expected)
+    t.is(formatHighestEducation('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
+  },
+)
 
-quick(test)('for any free-text education, combining it with a degree is idempotent and stays within 255 characters', (t) => {
-  const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
-  let seed = 98
-  const pick = <T>(list: readonly T[]) => {
-    seed = (seed * 48_271) % 2_147_483_647
-    return list[seed % list.length] as T
-  }
-  for (let run = 0; run < 300; run++) {
-    const typed = Array.from({length: 4}, () => pick(pieces)).join('')
-    const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
-    const education = formatHighestEducation(typed.slice(0, 255), degrees) ?? ''
-    t.true(education.length <= 255)
-    t.is(formatHighestEducation(education, degrees), education)
-  }
-})
+quick(test)(
+  'for any free-text education, combining it with a degree is idempotent and stays within 255 characters',
+  (t) => {
+    const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
+    let seed = 98
+    const pick = <T>(list: readonly T[]) => {
+      seed = (seed * 48_271) % 2_147_483_647
+      return list[seed % list.length] as T
+    }
+    for (let run = 0; run < 300; run++) {
+      const typed = Array.from({length: 4}, () => pick(pieces)).join('')
+      const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
+      const education = formatHighestEducation(typed.slice(0, 255), degrees) ?? ''
+      t.true(education.length <= 255)
+      t.is(formatHighestEducation(education, degrees), education)
+    }
+  },
+)

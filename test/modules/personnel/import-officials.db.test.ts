@@ -6,7 +6,14 @@ import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
-import {allWorkbookFields, buildPersonnelWorkbook, fakeNationalId, treasuryOfficeName, type PersonnelWorkbookRow, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {
+  allWorkbookFields,
+  buildPersonnelWorkbook,
+  fakeNationalId,
+  type PersonnelWorkbookRow,
+  personnelWorkbookRow,
+  treasuryOfficeName,
+} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const example = readFileSync(new URL('../../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
@@ -54,7 +61,13 @@ test('the example workbook creates 390 officials, and a second import changes no
 test('a new official is stored with all fields, dated rows and one trail event', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
-  t.deepEqual(counts(await register(deps, [personnelWorkbookRow(1)])), {read: 1, created: 1, changed: 0, unchanged: 0, refused: 0})
+  t.deepEqual(counts(await register(deps, [personnelWorkbookRow(1)])), {
+    read: 1,
+    created: 1,
+    changed: 0,
+    unchanged: 0,
+    refused: 0,
+  })
   const [row] = await officials(deps)
   t.like(row, {
     title: 'นาย',
@@ -76,7 +89,9 @@ test('a new official is stored with all fields, dated rows and one trail event',
       .selectAll()
       .where('officialId', '=', row?.id ?? '')
       .execute()
-  t.like(await of('officialPosting'), [{validFrom: '2022-04-01', unitId: id(treasuryOfficeName), pending: 0, supersededAt: null}])
+  t.like(await of('officialPosting'), [
+    {validFrom: '2022-04-01', unitId: id(treasuryOfficeName), pending: 0, supersededAt: null},
+  ])
   t.like(await of('officialSalary'), [{validFrom: null, salary: 2547000}])
   t.like(await of('officialStatus'), [{validFrom: null, status: 'ปฏิบัติราชการ'}])
   const history = await loadRecordEvents(deps.db, 'Official', row?.id ?? '')
@@ -109,7 +124,12 @@ test('a changed row reports old and new values, adds dated rows from the effecti
   const {id} = await insertExampleUnits(deps)
   await register(deps, [personnelWorkbookRow(1), personnelWorkbookRow(2)])
   const report = await register(deps, [
-    personnelWorkbookRow(1, {salary: 27_000, positionLevel: 'ชำนาญการพิเศษ', positionSince: '1 ต.ค. 2569', surname: 'มีสุข'}),
+    personnelWorkbookRow(1, {
+      salary: 27_000,
+      positionLevel: 'ชำนาญการพิเศษ',
+      positionSince: '1 ต.ค. 2569',
+      surname: 'มีสุข',
+    }),
     personnelWorkbookRow(2),
   ])
   t.deepEqual(counts(report), {read: 2, created: 0, changed: 1, unchanged: 1, refused: 0})
@@ -179,7 +199,10 @@ test('invalid rows are rejected, and the other rows are imported', async (t) => 
 test('an import warns when two officials share a position number, within the workbook or with the register', async (t) => {
   const deps = await testDeps(t)
   await insertExampleUnits(deps)
-  const first = await register(deps, [personnelWorkbookRow(1, {positionNumber: '7'}), personnelWorkbookRow(2, {positionNumber: '7'})])
+  const first = await register(deps, [
+    personnelWorkbookRow(1, {positionNumber: '7'}),
+    personnelWorkbookRow(2, {positionNumber: '7'}),
+  ])
   t.is(first.created, 2)
   t.deepEqual(
     first.warnings.map(({row, column}) => [row, column]),
@@ -216,7 +239,12 @@ test('a clerk can import only into units within their scope, and errors reveal n
   const report = await importOfficials(
     deps,
     caller,
-    await buildPersonnelWorkbook([personnelWorkbookRow(1, {phone: '042-111-111'}), personnelWorkbookRow(2), personnelWorkbookRow(3, {unit: elsewhere}), personnelWorkbookRow(4)]),
+    await buildPersonnelWorkbook([
+      personnelWorkbookRow(1, {phone: '042-111-111'}),
+      personnelWorkbookRow(2),
+      personnelWorkbookRow(3, {unit: elsewhere}),
+      personnelWorkbookRow(4),
+    ]),
   )
   t.deepEqual(counts(report), {read: 4, created: 1, changed: 1, unchanged: 0, refused: 2})
   t.deepEqual(
@@ -234,7 +262,9 @@ test('a user without permission to maintain the register cannot import officials
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const {caller} = await account(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
-  await t.throwsAsync(importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1)])), {message: /forbidden/})
+  await t.throwsAsync(importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1)])), {
+    message: /forbidden/,
+  })
 })
 
 test('an HR officer cannot change their own record through an import', async (t) => {
@@ -242,11 +272,18 @@ test('an HR officer cannot change their own record through an import', async (t)
   const {id} = await insertExampleUnits(deps)
   await register(deps, [personnelWorkbookRow(1), personnelWorkbookRow(2)])
   const me = (await officials(deps)).find(({firstName}) => firstName === personnelWorkbookRow(1).firstName)
-  const {caller} = await account(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName), officialId: me?.id ?? null})
+  const {caller} = await account(deps, {
+    roles: ['hr-officer'],
+    unitId: id(treasuryOfficeName),
+    officialId: me?.id ?? null,
+  })
   const report = await importOfficials(
     deps,
     caller,
-    await buildPersonnelWorkbook([personnelWorkbookRow(1, {salary: 90_000}), personnelWorkbookRow(2, {salary: 26_000})]),
+    await buildPersonnelWorkbook([
+      personnelWorkbookRow(1, {salary: 90_000}),
+      personnelWorkbookRow(2, {salary: 26_000}),
+    ]),
   )
   t.deepEqual(counts(report), {read: 2, created: 0, changed: 1, unchanged: 0, refused: 1})
   t.is((await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1)]))).unchanged, 1)

@@ -5,7 +5,7 @@ import {readOfficialStatus} from '#modules/personnel/official/official-status.ts
 import {runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
-import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
 
 const elsewhere = 'รับราชการที่อื่น'
@@ -41,7 +41,11 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
   t.deepEqual([await status(), await status('?asOf=2026-09-30')], [elsewhere, atWork])
   for (const each of [path, `${path}/record`]) t.notRegex((await hr.get(each)).text, /(?<!วัน)พ้นจากราชการ/)
   t.regex((await hr.get(at)).text, /นครพนม/)
-  t.like(await loadOfficialPositionsOnDate(deps.db, [official.id], '2026-10-01'), [{status: elsewhere}], 'as other modules show him')
+  t.like(
+    await loadOfficialPositionsOnDate(deps.db, [official.id], '2026-10-01'),
+    [{status: elsewhere}],
+    'as other modules show him',
+  )
   const listed = (query: string) => page(`/personnel/officials?${encodeURI(query)}`)
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
   t.like(await listed('asOf=2026-12-01'), {items: [{status: elsewhere}]})

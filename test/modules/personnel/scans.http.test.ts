@@ -45,7 +45,12 @@ test('a recorded order that is corrected to secret has its scans encrypted', asy
     return {version: String(version)}
   }
   await postAcceptedForm(t, hr, `${order}/enforcement`, await seen())
-  await postAcceptedForm(t, hr, `${order}/correction`, {...heading, ...(await seen()), secret: 'yes', reason: 'ต้นฉบับประทับลับ'})
+  await postAcceptedForm(t, hr, `${order}/correction`, {
+    ...heading,
+    ...(await seen()),
+    secret: 'yes',
+    reason: 'ต้นฉบับประทับลับ',
+  })
   t.false(await isStoredPlain(deps, 'สำเนา'))
 })
 

@@ -2,13 +2,18 @@ import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {findUnusualOfficialValues} from '#modules/personnel/official/unusual.ts'
-import {parseDecisionContent, hashRequestContent} from '#services/approvals'
-import type {TestResponse, Client} from '../../support/app.ts'
+import {hashRequestContent, parseDecisionContent} from '#services/approvals'
+import type {Client, TestResponse} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {prefilledValues, postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {
+  insertOfficialFromForm,
+  newOfficialInput,
+  postOfficialCorrection,
+  prefilledValues,
+} from '../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, fakeNationalId, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
 
 const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
@@ -23,22 +28,25 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...prefilledValues(form), outcome: 'approve'})
 }
 
-quick(test)('for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved', (t) => {
-  const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
-    ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
-  const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
-    findUnusualOfficialValues(before, after, '2027-01-10', false)
-      .map(({message}) => message.key.split('.').at(-1))
-      .join()
-  t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
-  t.is(keys(null, paid(58_391, 'ชำนาญการ')), 'aboveCeiling')
-  t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
-  t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
-  t.deepEqual(
-    [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
-    ['farFromBefore', '', '', 'farFromBefore'],
-  )
-})
+quick(test)(
+  'for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved',
+  (t) => {
+    const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
+      ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
+    const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
+      findUnusualOfficialValues(before, after, '2027-01-10', false)
+        .map(({message}) => message.key.split('.').at(-1))
+        .join()
+    t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
+    t.is(keys(null, paid(58_391, 'ชำนาญการ')), 'aboveCeiling')
+    t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
+    t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
+    t.deepEqual(
+      [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
+      ['farFromBefore', '', '', 'farFromBefore'],
+    )
+  },
+)
 
 test('raising a salary from 21,180 to 218,100 by order needs confirmation, and the governor sees both amounts with the warning', async (t) => {
   const {deps, hr, as, treasury, page} = await hrDesk(t)
@@ -77,7 +85,13 @@ test('the correction form cannot overwrite a value set by an order, but can reco
   t.true(await refused({salaryManner: 'correction', salarySince: '12/1/2570'}))
   t.is((await file())?.salary, 30_000_00)
   t.is(
-    (await postOfficialCorrection(hr, official.id, {salary: '31,000', salaryManner: 'change', salarySince: '12/1/2570'})).status,
+    (
+      await postOfficialCorrection(hr, official.id, {
+        salary: '31,000',
+        salaryManner: 'change',
+        salarySince: '12/1/2570',
+      })
+    ).status,
     303,
   )
   t.is((await postOfficialCorrection(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
@@ -92,7 +106,11 @@ test('a request with an unusual salary that was submitted before warnings existe
   const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   const current = parseDecisionContent({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
   const document = {...current, blocks: current.blocks.filter(({kind}) => kind === 'table')}
-  const older = {content: JSON.stringify(document), contentHash: hashRequestContent({...decision, document}), names: '{}'}
+  const older = {
+    content: JSON.stringify(document),
+    contentHash: hashRequestContent({...decision, document}),
+    names: '{}',
+  }
   await deps.db.updateTable('decision').set(older).execute()
   t.regex((await governor.get(paper)).text, /มีรายการที่ควรตรวจสอบ 1 ราย/)
   t.is((await approve(governor, paper)).status, 409)
@@ -123,7 +141,11 @@ test('an annex warns of unusual rows in its preview and beside its apply button'
   const {deps, hr, record, treasury, page} = await hrDesk(t)
   await insertOfficialFromForm(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
-  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${fakeNationalId(1)},,26000`, `${fakeNationalId(2)},,218100`)
+  const file = csv(
+    'เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่',
+    `${fakeNationalId(1)},,26000`,
+    `${fakeNationalId(2)},,218100`,
+  )
   const annex = (await hr.upload(`${order}/annexes`, {}, file)).location ?? ''
   const {warned, apply} = await page(annex)
   const {items} = await page(warned.items[0].href)

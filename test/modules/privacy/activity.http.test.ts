@@ -5,7 +5,7 @@ import {findTableActivity, hasPersonIdColumn} from '#modules/privacy/activity/ac
 import {processingRecord} from '#modules/privacy/live.store.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {locationHeader, privacyOffice, extractMainHtml} from '../../support/privacy/privacy.ts'
+import {extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}

@@ -8,8 +8,8 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {appraisalOffice, runJobsOrFail, provinceName} from '../../support/performance/appraisals.ts'
-import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {appraisalOffice, provinceName, runJobsOrFail} from '../../support/performance/appraisals.ts'
+import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {dataBreachesUrl} from '../../support/privacy/privacy.ts'
 import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -43,7 +43,12 @@ async function office(t: ExecutionContext) {
     offered: () => steps.offered(dpo, 'data-breach'),
     record: (fields: Record<string, string>) => postAcceptedForm(t, dpo, `${dataBreachesUrl}/new`, fields),
     notify: (path: string, word: string) =>
-      postAcceptedForm(t, dpo, `${path}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
+      postAcceptedForm(t, dpo, `${path}/notice`, {
+        notifiedOn: '9/1/2570',
+        notifiedTime: '9.00',
+        letter: word,
+        lateReason: word,
+      }),
     tell: (path: string, word: string) =>
       postAcceptedForm(t, dpo, `${path}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
   }

@@ -2,12 +2,12 @@ import test from 'ava'
 import fc from 'fast-check'
 import {hoursLater} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
-import {addDays, bangkokDay, bangkokDateTime, formatDay} from '#thai'
+import {addDays, bangkokDateTime, bangkokDay, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {dataBreachesUrl, locationHeader, privacyOffice, extractMainHtml} from '../../support/privacy/privacy.ts'
+import {dataBreachesUrl, extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {rowOpening} from '../../support/tasks.ts'
@@ -91,9 +91,10 @@ test('a breach notice that is one minute late requires a reason, which is printe
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}
   t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/notice`, late)), ['lateReason'])
-  t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})), [
-    'notifiedTime',
-  ])
+  t.deepEqual(
+    listInvalidFields(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})),
+    ['notifiedTime'],
+  )
   await guardian.postJson(`${path}/notice`, {...late, lateReason: 'ไฟฟ้าดับ'})
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })

@@ -67,7 +67,10 @@ test('personal data copies of the example’s officials use Thai labels, and omi
   for (const table of ['decorationProposal', 'difference', 'impairment', 'auditorKin'])
     t.true(headings.has(translator('th')(`held.table.${table}`)), table)
   const [last = ''] = ids
-  t.is((await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length, dataCopyExclusionReasons.length)
+  t.is(
+    (await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length,
+    dataCopyExclusionReasons.length,
+  )
 
   const appraised = 'ตัวชี้วัดและสมรรถนะที่ประเมิน'
   const ordered = 'คำสั่งที่เกี่ยวกับตน'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {locationHeader, privacyOffice, dataRequestsUrl} from '../../support/privacy/privacy.ts'
+import {dataRequestsUrl, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -19,7 +19,10 @@ test('a written data request can have its receipt date corrected, then its answe
   const [wrongScans = 'none'] = await fileIds(deps)
   t.is(await submitWithReason(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
   t.deepEqual(await fileIds(deps), [])
-  t.is(await submitWithReason(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}), 303)
+  t.is(
+    await submitWithReason(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}),
+    303,
+  )
   t.is(await submitWithReason(guardian, `${path}/receipt`, {receivedOn: '9/1/2570'}), 422)
   t.is(await submitWithReason(guardian, `${path}/receipt`, {receivedOn: '5/1/2570'}), 303)
   t.is(await submitWithReason(guardian, `${path}/withdrawal`), 303)

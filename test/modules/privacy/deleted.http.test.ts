@@ -16,7 +16,7 @@ import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {hrDisposalActions} from '../../support/privacy/destroying.ts'
 import {privacyRootPath} from '../../support/privacy/disposals.ts'
 import {findReferencingTables, findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
@@ -59,7 +59,8 @@ async function office(t: ExecutionContext) {
    * only HR sees the disposal notice.
    */
   async function goes(kind: string) {
-    const neighbour = async () => (await findRowsContaining(deps, other)).filter((row) => !row.startsWith('rule_result'))
+    const neighbour = async () =>
+      (await findRowsContaining(deps, other)).filter((row) => !row.startsWith('rule_result'))
     const before = await neighbour()
     t.true(before.length > 0 && (await findTablesContaining(deps, word)).length > 0)
     for (const path of await lists.destroyed(kind)) {
@@ -68,7 +69,9 @@ async function office(t: ExecutionContext) {
       t.notRegex(text, /ตรงดี/)
       t.deepEqual(await htmlProblems(text), [])
       for (const reader of [who, chief]) t.is((await reader.get(path)).status, 404)
-      const left = (await findTablesContaining(deps, idOf(path))).filter((table) => !['event', 'legal_hold'].includes(table))
+      const left = (await findTablesContaining(deps, idOf(path))).filter(
+        (table) => !['event', 'legal_hold'].includes(table),
+      )
       t.deepEqual(left, ['deleted_record', 'disposal_line'])
     }
     t.deepEqual([await findTablesContaining(deps, word), await neighbour()], [[], before])
@@ -235,10 +238,13 @@ test('a development plan is destroyed ten years after its fiscal year, and stati
     t.regex((await head.get(`${page}?year=2570`)).text, /มี 1 รายการ.*ถูกทำลาย/)
 })
 
-onceOf(test)('only `plan_activity` references the tables of gifts, interests, ethics questions and development plans', async (t) => {
-  const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
-  t.deepEqual(await findReferencingTables(await testDeps(t), tables), ['plan_activity'])
-})
+onceOf(test)(
+  'only `plan_activity` references the tables of gifts, interests, ethics questions and development plans',
+  async (t) => {
+    const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
+    t.deepEqual(await findReferencingTables(await testDeps(t), tables), ['plan_activity'])
+  },
+)
 
 test('a withdrawn interest can be held and destroyed like any other, including its values before corrections', async (t) => {
   const {head, page, declared, on, offers, goes} = await interestOffice(t)

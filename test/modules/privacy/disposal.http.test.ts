@@ -7,7 +7,7 @@ import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {listDisposableKinds, retainedUntil, retentionCutoffDate} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {addDays} from '#thai'
 import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
@@ -20,7 +20,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {person, signedInClient} from '../../support/people.ts'
-import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {disposalListActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {paperSignatureActions} from '../../support/services/pen.ts'
@@ -68,8 +68,13 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
   await link.act(contact, 'progress', {words: word, onDay: '15/1/2570'})
   const visit = {visitedOn: '15/1/2570', place: word, visitors: word, found: word}
   t.is(
-    (await officer.upload(`${one.address}/visits/new`, visit, {field: 'files', name: 'a.png', bytes: sampleFileBytes.png}))
-      .status,
+    (
+      await officer.upload(`${one.address}/visits/new`, visit, {
+        field: 'files',
+        name: 'a.png',
+        bytes: sampleFileBytes.png,
+      })
+    ).status,
     303,
   )
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017/1', words: word})
@@ -121,7 +126,9 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
     (await head.get(`${list.address}/print`)).text,
     /บัญชีหนังสือขอทำลาย ที่ 1\/2580[\s\S]*1\/2570, 2\/2570[\s\S]*ทำลายแล้ว/,
   )
-  for (const page of ['retention', 'disposals', 'holds'].map((name) => `${privacyRootPath}/${name}`).concat(list.address))
+  for (const page of ['retention', 'disposals', 'holds']
+    .map((name) => `${privacyRootPath}/${name}`)
+    .concat(list.address))
     t.deepEqual(await htmlProblems((await head.get(page)).text), [], page)
 })
 
@@ -258,7 +265,8 @@ test('a data subject request can be held by its reference code, and is destroyed
   const word = 'ควายเผือก'
   const params = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
   const scan = {field: 'files', name: `${word}.png`, bytes: sampleFileBytes.png}
-  const path = (await dpo.upload(`${privacyRootPath}/requests/new`, {...params, receivedOn: '15/1/2570'}, scan)).location ?? ''
+  const path =
+    (await dpo.upload(`${privacyRootPath}/requests/new`, {...params, receivedOn: '15/1/2570'}, scan)).location ?? ''
   t.is((await dpo.post(`${path}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
   on(runOut)
   t.regex((await dpo.get(path)).text, new RegExp(`>${path.slice(-8)}<`))
@@ -271,7 +279,10 @@ test('a data subject request can be held by its reference code, and is destroyed
   t.deepEqual(await findTablesContaining(deps, word), [])
   t.deepEqual(await deps.db.selectFrom('file').selectAll().execute(), [])
   t.is((await dpo.getJson(path)).json().destroyedOn, runOut)
-  t.deepEqual([(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${privacyRootPath}/requests`)).status], [404, 200])
+  t.deepEqual(
+    [(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${privacyRootPath}/requests`)).status],
+    [404, 200],
+  )
 })
 
 test('expired uploaded tables are not deleted while their record type is under legal hold', async (t) => {

@@ -6,7 +6,8 @@ import {dataBreach} from '../../support/privacy/duties.ts'
 test('a later supplement does not make a complete breach notice late, and a breach without a completion date asks for it', async (t) => {
   const breach = await dataBreach(t, 'supplement')
   const {deps, owner, take} = breach
-  const result = async () => (await checkAndListRuleResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]
+  const result = async () =>
+    (await checkAndListRuleResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]
   const forgetDate = () => deps.db.updateTable('dataBreach').set({completedOn: null}).execute()
   await take('supplement', {lastSentOn: '2027-01-15'})
   await forgetDate()

@@ -10,7 +10,7 @@ import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {locationHeader, privacyOffice, dataRequestsUrl, extractMainHtml} from '../../support/privacy/privacy.ts'
+import {dataRequestsUrl, extractMainHtml, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const letter = {
@@ -96,7 +96,9 @@ test('a decoration nomination appears without HR’s reasons in the data copy, w
     .insertInto('decorationProposal')
     .values({...proposal, ...recorded, state: 'dropped', whyDropped: 'ถูกร้องเรียน'})
     .execute()
-  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, {...letter, from: 'official', applicant: he.name}))
+  const path = locationHeader(
+    await guardian.postJson(`${dataRequestsUrl}/new`, {...letter, from: 'official', applicant: he.name}),
+  )
   await grant(path)
   for (const who of [he, head]) {
     const copy = extractMainHtml(await who.get(`${path}/copy`))

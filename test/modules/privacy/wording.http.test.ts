@@ -2,7 +2,7 @@ import test from 'ava'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {addedLetterSentence, letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
 import {privacyRootPath} from '../../support/privacy/disposals.ts'
-import {dataBreachesUrl, locationHeader, privacyOffice, dataRequestsUrl} from '../../support/privacy/privacy.ts'
+import {dataBreachesUrl, dataRequestsUrl, locationHeader, privacyOffice} from '../../support/privacy/privacy.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText} from '../../support/services/wording.ts'
 
@@ -38,5 +38,9 @@ test('a disposal list that is kept as a draft is reworded and then proposed once
   t.is((await head.post(proposal, {version: '1'})).status, 303)
   t.is((await head.post(proposal, {version: '2'})).status, 409)
   t.is((await head.get(editor)).status, 409)
-  t.true((await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content.includes(addedLetterSentence))
+  t.true(
+    (await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content.includes(
+      addedLetterSentence,
+    ),
+  )
 })

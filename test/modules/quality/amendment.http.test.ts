@@ -1,11 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, readPageJson, postAccepted, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {
+  submitAllPracticeScores,
+  submitAssessmentConclusion,
+  submitPracticeForm,
+} from '../../support/quality/assessments.ts'
 import {startedPeerAssessment} from '../../support/quality/quality.ts'
-import {watchWrites} from '../../support/written.ts'
+import {watchWrites} from '../../support/trail-gaps.ts'
 
 async function report(
   t: ExecutionContext,
@@ -17,39 +21,45 @@ async function report(
   await postAccepted(t, governor, `${paper}/signature`, outcome)
 }
 
-onceOf(test)('amending a quality report keeps the first version and its dates, and does not change a later improvement plan', async (t) => {
-  const office = await auditOffice(t)
-  const {chief, auditor, deps} = office
-  async function assess(year: string) {
-    const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year})
-    await submitAllPracticeScores(t, auditor, page, '4')
-    await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
-    await submitAssessmentConclusion(t, chief, page, 'ข้อความแรก')
-    return page
-  }
-  const page = await assess('2569')
-  await resubmitForm(t, chief, `${page}/revision`, {}, 409)
-  await report(t, office, page)
-  const days = {completedOn: '2026-10-05', reportedOn: '2026-10-09'}
-  await deps.db.updateTable('qualityAssessment').set(days).execute()
-  const later = await assess('2570')
-  const {actions} = await readPageJson(chief, later)
-  const found = await watchWrites(deps)
-  await resubmitForm(t, auditor, `${page}/revision`, {}, 403)
-  await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
-  await resubmitForm(t, chief, `${page}/conclusion`)
-  await report(t, office, page, returnInput)
-  await postAccepted(t, chief, `${page}/reopening`)
-  await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
-  await report(t, office, page)
-  t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idFromPath(page)).execute(), [
-    {...days, state: 'reported'},
-  ])
-  t.regex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ.*ข้อความหลัง/s)
-  t.regex((await chief.client.get(`${page}/print?edition=1`)).text, /ข้อความแรก/)
-  t.deepEqual((await readPageJson(chief, later)).actions, actions)
-  t.deepEqual(found().unread, [])
-})
+onceOf(test)(
+  'amending a quality report keeps the first version and its dates, and does not change a later improvement plan',
+  async (t) => {
+    const office = await auditOffice(t)
+    const {chief, auditor, deps} = office
+    async function assess(year: string) {
+      const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year})
+      await submitAllPracticeScores(t, auditor, page, '4')
+      await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {
+        gap: 'ขาด',
+        remedy: 'เติม',
+      })
+      await submitAssessmentConclusion(t, chief, page, 'ข้อความแรก')
+      return page
+    }
+    const page = await assess('2569')
+    await resubmitForm(t, chief, `${page}/revision`, {}, 409)
+    await report(t, office, page)
+    const days = {completedOn: '2026-10-05', reportedOn: '2026-10-09'}
+    await deps.db.updateTable('qualityAssessment').set(days).execute()
+    const later = await assess('2570')
+    const {actions} = await readPageJson(chief, later)
+    const found = await watchWrites(deps)
+    await resubmitForm(t, auditor, `${page}/revision`, {}, 403)
+    await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
+    await resubmitForm(t, chief, `${page}/conclusion`)
+    await report(t, office, page, returnInput)
+    await postAccepted(t, chief, `${page}/reopening`)
+    await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
+    await report(t, office, page)
+    t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idFromPath(page)).execute(), [
+      {...days, state: 'reported'},
+    ])
+    t.regex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ.*ข้อความหลัง/s)
+    t.regex((await chief.client.get(`${page}/print?edition=1`)).text, /ข้อความแรก/)
+    t.deepEqual((await readPageJson(chief, later)).actions, actions)
+    t.deepEqual(found().unread, [])
+  },
+)
 
 test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has noted it', async (t) => {
   const office = await startedPeerAssessment(t)

@@ -3,18 +3,24 @@ import {type Action, can, type Subject} from '#core'
 import {newId} from '#lib'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {findAccountActor, sessionCookie} from '#services/accounts'
-import {openSession} from '#services/accounts/session.store.ts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {depsWithDatabase, serve} from '../../support/app.ts'
-import {idFromPath, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestLedger} from '../../support/audit/ledgers.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 import {insertTestFinding} from '../../support/compliance/rule-subjects.ts'
 import {onceOf} from '../../support/database.ts'
-import {assessorInput, assessorsUrl, engagementSampleInput, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {
+  assessorAppointmentInput,
+  assessorInput,
+  assessorsUrl,
+  engagementSampleInput,
+  unitWithAppointedAssessor,
+} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 /** Matches the routes that an assessor may use on their own assessment. */
@@ -37,7 +43,9 @@ onceOf(test)(
   async (t) => {
     const {outsider, assessment, sampled, others, chief} = await unitWithAppointedAssessor(t)
     const own = idFromPath(assessment)
-    const elsewhere = idFromPath(await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})))
+    const elsewhere = idFromPath(
+      await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})),
+    )
     const found: string[] = []
     // Valid for the two forms that check their fields before the permission: a new paper, and moving a procedure.
     const input = {...workingPaperInput, reference: 'B-1', to: 'up', version: '1'}
@@ -80,7 +88,9 @@ test('an assessor’s lists contain only the records that the assessor may open'
   for (const shown of ['/', assessment, `${assessment}/sample`, '/audit/quality/standards'])
     for (const href of linksIn((await outsider.client.get(shown)).text))
       t.true((await outsider.client.get(href)).status < 400, `${shown} leads to ${href}`)
-  const records = (await readPageJson(outsider, '/trail')).items.map(({record}: {record: {kind: string}}) => record.kind)
+  const records = (await readPageJson(outsider, '/trail')).items.map(
+    ({record}: {record: {kind: string}}) => record.kind,
+  )
   t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
 })
 
@@ -194,39 +204,47 @@ test('the day after an assessor’s access ends, pages return 403 with the end d
   t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)
 })
 
-onceOf(test)('an assessor can read but not change the charter, plans, risks, annual reports and self-assessments', async (t) => {
-  const {deps, chief, staff, plan, road, engagement} = await setUpOpenedEngagement(t)
-  await deps.db
-    .updateTable('engagement')
-    .set({title: 'งานที่ไม่ได้สุ่ม', state: 'fieldwork', startedOn: '2027-01-10'})
-    .execute()
-  const self = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
-  const {client, accountId} = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
-  const account = await deps.db
-    .selectFrom('account')
-    .select('accountName')
-    .where('id', '=', accountId)
-    .executeTakeFirst()
-  t.is((await client.get(plan)).status, 404)
-  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account))
-  const links = new Set<string>()
-  const planning = ['', '/charter', '/long-term-plans', '/risk', '/risk/grid'].map((it) => `/audit${it}?year=2571`)
-  for (const path of [...planning, plan, road, report, self, `${self}/practices/1210.1`]) {
-    const {status, text} = await client.get(path)
-    t.deepEqual([status, text.includes('งานที่ไม่ได้สุ่ม')], [200, false], path)
-    for (const href of linksIn(text)) if (!href.includes('/practices/')) links.add(href.replaceAll('&#x3D;', '='))
-  }
-  const dead = []
-  for (const href of links) if ((await client.get(href)).status >= 400) dead.push(href)
-  t.deepEqual(dead, [])
-  t.regex((await chief.client.get(road)).text, /งานที่ไม่ได้สุ่ม/)
-  t.is((await client.get(engagement)).status, 404)
-  t.false((await client.get('/')).text.includes(self))
-  for (const path of [`${plan}/editions`, `${road}/removal`, `${report}/edit`, `${self}/scores`, `${self}/reopening`])
-    t.is((await client.post(path, {reason: 'แก้ไข', version: '1'})).status, 403, path)
-})
+onceOf(test)(
+  'an assessor can read but not change the charter, plans, risks, annual reports and self-assessments',
+  async (t) => {
+    const {deps, chief, staff, plan, road, engagement} = await setUpOpenedEngagement(t)
+    await deps.db
+      .updateTable('engagement')
+      .set({title: 'งานที่ไม่ได้สุ่ม', state: 'fieldwork', startedOn: '2027-01-10'})
+      .execute()
+    const self = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+    const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
+    const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+    const {client, accountId} = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
+    const account = await deps.db
+      .selectFrom('account')
+      .select('accountName')
+      .where('id', '=', accountId)
+      .executeTakeFirst()
+    t.is((await client.get(plan)).status, 404)
+    await postAccepted(
+      t,
+      chief,
+      `${assessment}/assessors`,
+      assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account),
+    )
+    const links = new Set<string>()
+    const planning = ['', '/charter', '/long-term-plans', '/risk', '/risk/grid'].map((it) => `/audit${it}?year=2571`)
+    for (const path of [...planning, plan, road, report, self, `${self}/practices/1210.1`]) {
+      const {status, text} = await client.get(path)
+      t.deepEqual([status, text.includes('งานที่ไม่ได้สุ่ม')], [200, false], path)
+      for (const href of linksIn(text)) if (!href.includes('/practices/')) links.add(href.replaceAll('&#x3D;', '='))
+    }
+    const dead = []
+    for (const href of links) if ((await client.get(href)).status >= 400) dead.push(href)
+    t.deepEqual(dead, [])
+    t.regex((await chief.client.get(road)).text, /งานที่ไม่ได้สุ่ม/)
+    t.is((await client.get(engagement)).status, 404)
+    t.false((await client.get('/')).text.includes(self))
+    for (const path of [`${plan}/editions`, `${road}/removal`, `${report}/edit`, `${self}/scores`, `${self}/reopening`])
+      t.is((await client.post(path, {reason: 'แก้ไข', version: '1'})).status, 403, path)
+  },
+)
 
 test('an assessor can read a sampled report’s approval request, and gets no link to the assessment comparison', async (t) => {
   const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await setUpFindingResponses(t)
@@ -243,7 +261,12 @@ test('an assessor can read a sampled report’s approval request, and gets no li
     .select('accountName')
     .where('id', '=', outsider.accountId)
     .executeTakeFirst()
-  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account))
+  await postAccepted(
+    t,
+    chief,
+    `${assessment}/assessors`,
+    assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account),
+  )
   t.is((await outsider.client.get(paper)).status, 404)
   await postAccepted(t, chief, `${assessment}/sample`, engagementSampleInput({size: '1'}))
   const dead = []

@@ -1,9 +1,15 @@
 import test from 'ava'
-import {idFromPath, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {quick} from '../../support/marks.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {assessedUnit, assessorInput, assessorsUrl, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+import {
+  assessedUnit,
+  assessorAppointmentInput,
+  assessorInput,
+  assessorsUrl,
+  unitWithAppointedAssessor,
+} from '../../support/quality/assessors.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
@@ -88,7 +94,9 @@ test('an impairment found during the assessment is shown to the chief auditor, w
   const page = await readPageJson(chief, `${assessment}/assessors`)
   t.regex(page.notices[0].title, /พิมพ์ใจ.*กระทบความเป็นอิสระ/)
   t.regex(page.notices[0].text, /ให้ผู้นี้พ้นจากหน้าที่ผู้ประเมิน/)
-  t.true((await readPageJson(chief, '/')).awaits.some(({label}: {label: string}) => /ความเป็นอิสระของผู้ประเมิน/.test(label)))
+  t.true(
+    (await readPageJson(chief, '/')).awaits.some(({label}: {label: string}) => /ความเป็นอิสระของผู้ประเมิน/.test(label)),
+  )
   const [{href}] = page.notices[0].items
   t.is((await chief.client.post(href, {reason: '', version: '1'})).status, 422)
   await postAccepted(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})
@@ -113,7 +121,8 @@ test('each record that an assessor opens is recorded in the trail once a day, vi
 })
 
 quick(test)('an assessor’s notes are hidden from the audit unit and from other assessors', async (t) => {
-  const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} = await unitWithAppointedAssessor(t)
+  const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} =
+    await unitWithAppointedAssessor(t)
   const notes = `${assessment}/notes`
   t.is((await outsider.client.post(notes, {words: ''})).status, 422)
   await postAccepted(t, outsider, notes, {about: '1110', words: 'ถามเรื่องการรายงานตรง', version: '0'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestEngagement} from '../../support/compliance/rule-subjects.ts'
 import {assessedUnit, engagementSampleInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
@@ -12,7 +12,12 @@ test('a stratified sample is drawn from completed engagements, excludes cancelle
   const input = await insertTestEngagement(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
   await insertTestEngagement(deps, place, {title: 'ยังไม่เสร็จ'})
   const sample = `${assessment}/sample`
-  t.regex(extractFormErrors((await chief.client.post(sample, engagementSampleInput({fromDay: '1/1/2560', toDay: '1/1/2561'}))).text), /ไม่มีงาน/)
+  t.regex(
+    extractFormErrors(
+      (await chief.client.post(sample, engagementSampleInput({fromDay: '1/1/2560', toDay: '1/1/2561'}))).text,
+    ),
+    /ไม่มีงาน/,
+  )
   t.is((await auditor.client.post(sample, engagementSampleInput())).status, 403)
   await postAccepted(t, chief, sample, engagementSampleInput({size: '20'}))
   const all = await readPageJson(chief, sample)
@@ -41,7 +46,9 @@ test('a sampled engagement that is later cancelled is flagged, and is replaced b
   const {deps, chief, outsider, assessment, sampled, others} = await unitWithAppointedAssessor(t)
   const sample = `${assessment}/sample`
   const [gone = ''] = sampled
-  await writeFixture(deps, (db) => db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute())
+  await writeFixture(deps, (db) =>
+    db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute(),
+  )
   const page = await readPageJson(outsider, sample)
   t.regex(page.notice.title, /ถูกยกเลิก/)
   t.is(page.add, null, 'an assessor does not look through what there is')

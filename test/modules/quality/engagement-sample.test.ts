@@ -1,6 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {drawEngagements, type PopulationMember, drawNextEngagement, allocateSampleToStrata} from '#modules/quality/sample/engagement-sample.ts'
+import {
+  allocateSampleToStrata,
+  drawEngagements,
+  drawNextEngagement,
+  type PopulationMember,
+} from '#modules/quality/sample/engagement-sample.ts'
 
 const populations = fc
   .array(fc.constantFrom('compliance', 'financial', 'performance', 'it'), {minLength: 1, maxLength: 60})

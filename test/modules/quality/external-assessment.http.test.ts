@@ -1,11 +1,15 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {quick} from '../../support/marks.ts'
 import {loadModuleResponsibilities} from '../../support/personnel/leaving.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {startedPeerAssessment, externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {
+  submitAllPracticeScores,
+  submitAssessmentConclusion,
+  submitPracticeForm,
+} from '../../support/quality/assessments.ts'
+import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
 
 const awaits = async (who: Parameters<typeof readPageJson>[0]): Promise<string[]> =>
   (await readPageJson(who, '/')).awaits.map(({label}: {label: string}) => label)
@@ -80,7 +84,11 @@ test('a draft assessment can be sent only when every low score has a recorded ga
   t.is(early.status, 409)
   t.regex(early.json().error.message, /1000\.2, 2500\.1/)
   const found = {gap: 'ทบทวนช้า', remedy: 'กำหนดเดือนทบทวน'}
-  t.is(await submitPracticeForm(t, assessor, assessment, '1000.2', found), edit('2500.1'), 'the next one that lacks its gap')
+  t.is(
+    await submitPracticeForm(t, assessor, assessment, '1000.2', found),
+    edit('2500.1'),
+    'the next one that lacks its gap',
+  )
   await submitPracticeForm(t, assessor, assessment, '2500.1', found)
   await postAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await readPageJson(auditor, assessment)).remarks.items.length, 2)
@@ -144,7 +152,12 @@ test('quality assessment pages return 404 for roles that have no part in them', 
 
 test('when assessors work on paper, the chief auditor enters their scores and the completion date', async (t) => {
   const {chief, auditor} = await auditOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  const assessment = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general'}),
+  )
   t.is((await chief.client.get(`${assessment}/scores`)).status, 409, 'it has not begun')
   await postAccepted(t, chief, `${assessment}/start`)
   t.is((await auditor.client.get(`${assessment}/scores`)).status, 403)
@@ -170,7 +183,12 @@ test('a past assessment is entered from paper with the date it was reported to t
   await postAccepted(t, chief, `${assessment}/reopening`, {})
   t.is((await readPageJson(chief, assessment)).result.band, null, 'what was mistyped may be put right')
 
-  const now = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  const now = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general'}),
+  )
   await postAccepted(t, chief, `${now}/start`)
   await submitAllPracticeScores(t, chief, now, '4')
   const {version} = (await readPageJson(chief, `${now}/conclusion`)).form
@@ -195,7 +213,12 @@ test('validating a self-assessment starts from the audit unit’s reasons, with 
 
 test('preparation steps are scheduled backwards from the assessment’s due date, each with its own owner and due date', async (t) => {
   const {chief, auditor, governor} = await auditOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const assessment = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}),
+  )
   const {steps} = await readPageJson(chief, assessment)
   t.is(steps[0].dueOn, '30 มี.ค. 2570', 'fifteen months before')
   t.is(steps.at(-1).dueOn, '30 มิ.ย. 2571')
@@ -225,7 +248,12 @@ test('preparation steps are scheduled backwards from the assessment’s due date
 
 test('preparation steps link to the self-assessment and readiness pages, and a concluded self-assessment offers to mark its step done', async (t) => {
   const {chief, governor} = await auditOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const assessment = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}),
+  )
   const stepCalled = async (who: typeof chief, name: string) =>
     (await readPageJson(who, assessment)).steps.find((step: {name: string}) => step.name === name)
   const assess = 'ประเมินตนเองตามแบบของผู้ประเมิน'
@@ -272,7 +300,12 @@ test('the unit adds a step of its own to an assessment', async (t) => {
 
 test('open steps pass to a successor, and those that are done stay with their owner', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const assessment = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2571'}),
+  )
   const {steps} = await readPageJson(chief, assessment)
   const step = {name: 'เตรียมเอกสาร', dueOn: '1/2/2570', ownerId: auditor.caller.actor.officialId ?? '', version: '1'}
   await postAccepted(t, chief, steps[0].href, {...step, doneOn: '15/1/2570'})

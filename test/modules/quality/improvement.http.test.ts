@@ -1,10 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
-import {submitWithTextFile} from '../../support/others.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/external-findings.ts'
 import {setRetirementDate} from '../../support/personnel/leaving.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {
+  submitAllPracticeScores,
+  submitAssessmentConclusion,
+  submitPracticeForm,
+} from '../../support/quality/assessments.ts'
 
 const assessments = '/audit/quality/assessments'
 
@@ -29,7 +33,12 @@ async function improving(t: ExecutionContext) {
 async function plan(t: ExecutionContext, chief: Staff, action: string, owner: string) {
   const {form} = await readPageJson(chief, `${action}/plan`)
   const {value: remedy} = form.fields.remedy
-  await postAccepted(t, chief, `${action}/plan`, {remedy, ownerId: owner, dueOn: '31/3/2570', version: String(form.version)})
+  await postAccepted(t, chief, `${action}/plan`, {
+    remedy,
+    ownerId: owner,
+    dueOn: '31/3/2570',
+    version: String(form.version),
+  })
 }
 
 const followed = {onDay: '15/1/2570', words: 'ทบทวนและเผยแพร่แล้ว'}

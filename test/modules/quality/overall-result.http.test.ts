@@ -2,16 +2,28 @@ import test from 'ava'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
-import {submitControlForm, readControlPage} from '../../support/control/control.ts'
+import {readControlPage, submitControlForm} from '../../support/control/control.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
-  const earlier = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2567', dueOn: '30/6/2567'}))
+  const earlier = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({year: '2567', dueOn: '30/6/2567'}),
+  )
   const overall = 'good'
   const conclude = async (path: string, more = {}) =>
-    (await submitControlForm(chief, `${path}/conclusion`, {overall, summary: 'ตามรายงาน', completedOn: '30/6/2567', ...more})).status
+    (
+      await submitControlForm(chief, `${path}/conclusion`, {
+        overall,
+        summary: 'ตามรายงาน',
+        completedOn: '30/6/2567',
+        ...more,
+      })
+    ).status
   const running = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'}))
   await postAccepted(t, chief, `${running}/start`)
   t.is(await conclude(running), 409, 'this year’s needs its scores')
@@ -28,7 +40,12 @@ test('a past assessment can be entered with only its overall result, counts as c
 
 test('a past assessment’s report does not print the due date as its start date, and its unsent letter is undated', async (t) => {
   const {chief} = await auditOffice(t)
-  const earlier = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2567', dueOn: '30/9/2567'}))
+  const earlier = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({year: '2567', dueOn: '30/9/2567'}),
+  )
   await submitControlForm(chief, `${earlier}/conclusion`, {
     verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ตามรายงาน',

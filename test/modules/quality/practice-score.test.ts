@@ -1,5 +1,5 @@
 import test from 'ava'
-import {isLowScore, averageScoresByStandard} from '#modules/quality/assessment/practice-score.ts'
+import {averageScoresByStandard, isLowScore} from '#modules/quality/assessment/practice-score.ts'
 import type {PracticeScoreTable} from '#modules/quality/assessment/tables.ts'
 import type {ScoringScale} from '#modules/quality/standard/standard.ts'
 

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {fetchPageText} from '../../support/answers.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 const page = '/audit/quality'
@@ -11,7 +11,9 @@ type Step = {name: string; badge: {tone: string}}
 
 test('the quality page starts with the external assessment deadline, and compares readiness with the concluded self-assessment', async (t) => {
   const {deps, chief, unit} = await auditOffice(t)
-  await writeFixture(deps, (db) => db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute())
+  await writeFixture(deps, (db) =>
+    db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute(),
+  )
   t.regex(await fetchPageText(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
   const own = await postAccepted(t, chief, `${page}/assessments`, {year: '2570'})
   await submitAllPracticeScores(t, chief, own, '4')
@@ -25,7 +27,12 @@ test('the quality page starts with the external assessment deadline, and compare
 
 test('a preparation step that the records show as done is not overdue, even if no one marked it done', async (t) => {
   const {deps, chief, governor} = await auditOffice(t)
-  const path = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2570'}))
+  const path = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2570'}),
+  )
   const open = async (): Promise<string[]> =>
     (await readPageJson(governor, path)).steps.flatMap(({name, badge}: Step) => (badge.tone === 'good' ? [] : name))
   const step = 'ประเมินตนเองตามแบบของผู้ประเมิน'

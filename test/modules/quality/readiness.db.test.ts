@@ -1,10 +1,10 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {translator} from '#core'
-import {type ConductRows, buildAuditUnitConduct} from '#modules/audit'
+import {buildAuditUnitConduct, type ConductRows} from '#modules/audit'
 import {loadRuleDeadlines} from '#modules/compliance'
 import type {CollectorInput} from '#modules/quality/readiness/collector.ts'
-import {collectedEdition, conformanceCollectors, collectorsByStandard} from '#modules/quality/readiness/collectors.ts'
+import {collectedEdition, collectorsByStandard, conformanceCollectors} from '#modules/quality/readiness/collectors.ts'
 import {deadlineRules} from '#modules/quality/readiness/params.ts'
 import {standardReadinessPercent} from '#modules/quality/readiness/readiness.ts'
 import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
@@ -28,23 +28,28 @@ quick(test)(
   },
 )
 
-quick(test)('when a new edition reuses a standard’s code, readiness follows the crosswalk rather than the code', (t) => {
-  const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
-  const old = fileOf(collectedEdition)
-  const standards = old.standards.map((each: {code: string}) => ({
-    ...each,
-    crosswalk: [each.code === '6.2' ? '1.2' : each.code],
-  }))
-  const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: collectedEdition, standards}
-  const files = [old, next, fileOf('comptroller-general-2561')]
-  const read = parseStandardsEditions(files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})))
-  const standing = (code: string, percent: number) => ({code, percent, seen: [], added: [], asks: false})
-  const readiness = new Map([standing('1.2', 40), standing('6.2', 90)].map((each) => [each.code, each]))
-  const charterOf = (id: string) =>
-    read.find((each) => each.edition === id)?.standards.find(({code}) => code === '6.2') as Standard
-  t.is(standardReadinessPercent(readiness, charterOf(collectedEdition)), 90)
-  t.is(standardReadinessPercent(readiness, charterOf('global-2030')), 40)
-})
+quick(test)(
+  'when a new edition reuses a standard’s code, readiness follows the crosswalk rather than the code',
+  (t) => {
+    const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
+    const old = fileOf(collectedEdition)
+    const standards = old.standards.map((each: {code: string}) => ({
+      ...each,
+      crosswalk: [each.code === '6.2' ? '1.2' : each.code],
+    }))
+    const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: collectedEdition, standards}
+    const files = [old, next, fileOf('comptroller-general-2561')]
+    const read = parseStandardsEditions(
+      files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})),
+    )
+    const standing = (code: string, percent: number) => ({code, percent, seen: [], added: [], asks: false})
+    const readiness = new Map([standing('1.2', 40), standing('6.2', 90)].map((each) => [each.code, each]))
+    const charterOf = (id: string) =>
+      read.find((each) => each.edition === id)?.standards.find(({code}) => code === '6.2') as Standard
+    t.is(standardReadinessPercent(readiness, charterOf(collectedEdition)), 90)
+    t.is(standardReadinessPercent(readiness, charterOf('global-2030')), 40)
+  },
+)
 
 test('an audit report that was never submitted counts against readiness from the day after its due date', async (t) => {
   const deps = await testDeps(t)

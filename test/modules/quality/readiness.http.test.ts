@@ -108,34 +108,40 @@ test.serial('the example’s readiness matches a manual calculation for every st
   t.regex(rows.get('7.2')?.lacking ?? '', /แนบคำสั่งแต่งตั้ง/)
 })
 
-test.serial('the readiness of each Comptroller General’s standard is the mean of the global standards in its crosswalk', async (t) => {
-  const {standards} = JSON.parse(readFileSync('rules/standards/comptroller-general-2561.json', 'utf8')) as Crosswalk
-  const expected = standards.map(({code, crosswalk = []}) => {
-    const sum = crosswalk.reduce((total, each) => total + (byHand[each] ?? Number.NaN), 0)
-    return [code, shown(sum / crosswalk.length)]
-  })
-  const rows = await rowsOf('', 'comptroller-general-2561')
-  t.deepEqual(
-    [...rows].map(([code, {text}]) => [code, text]),
-    expected,
-  )
-})
+test.serial(
+  'the readiness of each Comptroller General’s standard is the mean of the global standards in its crosswalk',
+  async (t) => {
+    const {standards} = JSON.parse(readFileSync('rules/standards/comptroller-general-2561.json', 'utf8')) as Crosswalk
+    const expected = standards.map(({code, crosswalk = []}) => {
+      const sum = crosswalk.reduce((total, each) => total + (byHand[each] ?? Number.NaN), 0)
+      return [code, shown(sum / crosswalk.length)]
+    })
+    const rows = await rowsOf('', 'comptroller-general-2561')
+    t.deepEqual(
+      [...rows].map(([code, {text}]) => [code, text]),
+      expected,
+    )
+  },
+)
 
-test.serial('readiness on a past date uses the records as of that date, and the current page shows the change since', async (t) => {
-  const then = await rowsOf('&on=15/10/2569')
-  t.is(then.get('6.2')?.text, '100%')
-  t.is(then.get('7.1')?.text, '50%')
-  t.is((await rowsOf()).get('7.1')?.change.label, 'เพิ่มขึ้น 50 จุด')
-  const neverAssessed = await rowsOf('&on=1/6/2565')
-  t.deepEqual(
-    ['4.1', '8.3', '8.4'].map((code) => neverAssessed.get(code)?.text),
-    ['0%', '0%', '0%'],
-  )
-  const {day} = (await house.chief.getJson('/audit/quality?on=31/2/2569')).json()
-  t.truthy(day.problem)
-  t.is(day.typed, '31/2/2569')
-  t.truthy((await house.chief.getJson('/audit/quality?on=1/10/2599')).json().day.problem)
-})
+test.serial(
+  'readiness on a past date uses the records as of that date, and the current page shows the change since',
+  async (t) => {
+    const then = await rowsOf('&on=15/10/2569')
+    t.is(then.get('6.2')?.text, '100%')
+    t.is(then.get('7.1')?.text, '50%')
+    t.is((await rowsOf()).get('7.1')?.change.label, 'เพิ่มขึ้น 50 จุด')
+    const neverAssessed = await rowsOf('&on=1/6/2565')
+    t.deepEqual(
+      ['4.1', '8.3', '8.4'].map((code) => neverAssessed.get(code)?.text),
+      ['0%', '0%', '0%'],
+    )
+    const {day} = (await house.chief.getJson('/audit/quality?on=31/2/2569')).json()
+    t.truthy(day.problem)
+    t.is(day.typed, '31/2/2569')
+    t.truthy((await house.chief.getJson('/audit/quality?on=1/10/2599')).json().day.problem)
+  },
+)
 
 test.serial('a standard’s readiness links to the records that it is based on', async (t) => {
   const page = (await house.chief.getJson('/audit/quality/standards/9.4')).json()
@@ -151,17 +157,20 @@ test.serial('a standard’s readiness links to the records that it is based on',
   for (const {href} of late.sights[0].against.items) t.is((await house.governor.get(href)).status, 200)
 })
 
-test.serial('the page of a Comptroller General’s standard lists the corresponding global standards with their readiness', async (t) => {
-  const {groups} = (await house.chief.getJson('/audit/quality')).json()
-  const codes: Row[] = groups.flatMap(({standards}: {standards: Row[]}) => standards)
-  t.is(codes.find(({code}) => code === '1000')?.text, '100%')
-  const page = (await house.chief.getJson('/audit/quality/standards/1000')).json()
-  t.deepEqual(
-    page.standards.map(({code, percent}: {code: string; percent: string}) => `${code} ${percent}`),
-    ['6.1 100%', '6.2 100%'],
-  )
-  t.is((await house.chief.get('/audit/quality/standards/9999')).status, 404)
-})
+test.serial(
+  'the page of a Comptroller General’s standard lists the corresponding global standards with their readiness',
+  async (t) => {
+    const {groups} = (await house.chief.getJson('/audit/quality')).json()
+    const codes: Row[] = groups.flatMap(({standards}: {standards: Row[]}) => standards)
+    t.is(codes.find(({code}) => code === '1000')?.text, '100%')
+    const page = (await house.chief.getJson('/audit/quality/standards/1000')).json()
+    t.deepEqual(
+      page.standards.map(({code, percent}: {code: string; percent: string}) => `${code} ${percent}`),
+      ['6.1 100%', '6.2 100%'],
+    )
+    t.is((await house.chief.get('/audit/quality/standards/9999')).status, 404)
+  },
+)
 
 test.serial('evidence that records cannot provide is added manually, and can be withdrawn with a reason', async (t) => {
   const {chief, governor} = house
@@ -220,37 +229,40 @@ test.serial('each missing item appears once in the to-do list, however many stan
   t.is(same.href, '/audit/quality/standards/6.2?edition=global-2024')
 })
 
-test.serial('readiness pages run the same number of queries however many engagements and findings there are', async (t) => {
-  const {deps, chief} = house
-  const queries = countQueries(deps)
-  const cost = async (path: string) => {
-    await chief.getJson(path)
-    queries.reset()
-    t.is((await chief.getJson(path)).status, 200)
-    return queries.count()
-  }
-  const pages = ['/audit/quality?years=10', '/audit/quality/standards/15.2?years=10', '/audit/quality/monitoring']
-  const few = []
-  for (const page of pages) few.push(await cost(page))
-  await writeFixture(deps, async (db) => {
-    const engagements = await db.selectFrom('engagement').selectAll().execute()
-    const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
-    for (let round = 1; round <= 20; round++) {
-      const ids = new Map(engagements.map(({id}) => [id, newId()]))
-      for (const row of engagements)
-        await db
-          .insertInto('engagement')
-          .values({...row, id: ids.get(row.id) ?? '', number: row.number + round * 20})
-          .execute()
-      for (const row of findings)
-        await db
-          .insertInto('finding')
-          .values({...row, id: newId(), engagementId: ids.get(row.engagementId ?? '') ?? ''})
-          .execute()
+test.serial(
+  'readiness pages run the same number of queries however many engagements and findings there are',
+  async (t) => {
+    const {deps, chief} = house
+    const queries = countQueries(deps)
+    const cost = async (path: string) => {
+      await chief.getJson(path)
+      queries.reset()
+      t.is((await chief.getJson(path)).status, 200)
+      return queries.count()
     }
-  })
-  const many = []
-  for (const page of pages) many.push(await cost(page))
-  t.deepEqual(many, few)
-  t.true(Math.max(...many) <= 32, many.join())
-})
+    const pages = ['/audit/quality?years=10', '/audit/quality/standards/15.2?years=10', '/audit/quality/monitoring']
+    const few = []
+    for (const page of pages) few.push(await cost(page))
+    await writeFixture(deps, async (db) => {
+      const engagements = await db.selectFrom('engagement').selectAll().execute()
+      const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
+      for (let round = 1; round <= 20; round++) {
+        const ids = new Map(engagements.map(({id}) => [id, newId()]))
+        for (const row of engagements)
+          await db
+            .insertInto('engagement')
+            .values({...row, id: ids.get(row.id) ?? '', number: row.number + round * 20})
+            .execute()
+        for (const row of findings)
+          await db
+            .insertInto('finding')
+            .values({...row, id: newId(), engagementId: ids.get(row.engagementId ?? '') ?? ''})
+            .execute()
+      }
+    })
+    const many = []
+    for (const page of pages) many.push(await cost(page))
+    t.deepEqual(many, few)
+    t.true(Math.max(...many) <= 32, many.join())
+  },
+)

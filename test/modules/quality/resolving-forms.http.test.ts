@@ -4,7 +4,7 @@ import {assertOpensForm} from '../../duties/linked-form.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {idFromPath, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {enterPastAssessment} from '../../support/audit/yearly-duties.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {assessorInput, assessorsUrl, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
 
 const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffice>>) => ({
@@ -40,7 +40,10 @@ test('compliance results link to an assessment’s next step, and to the assesso
     `${assessorsUrl}/${member}/edit`,
     assessorInput({name: 'นายวิทยา แสงอรุณ', workedUntil: '2026-12-31', version: '1'}),
   )
-  t.is(await externalAssessmentForm(idFromPath(page), 'assessorsIndependent', context), `${assessorsUrl}/${member}/edit`)
+  t.is(
+    await externalAssessmentForm(idFromPath(page), 'assessorsIndependent', context),
+    `${assessorsUrl}/${member}/edit`,
+  )
 })
 
 test('missing facts of a past assessment link to its report form, or to the amendment form once the governor has noted the report', async (t) => {

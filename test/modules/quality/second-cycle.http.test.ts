@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {documentCell, parseDecisionContent, numericCell, parseFrozenNames} from '#services/approvals'
+import {documentCell, numericCell, parseDecisionContent, parseFrozenNames} from '#services/approvals'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
-import {submitWithTextFile} from '../../support/others.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {assessedUnit, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
-import {startedPeerAssessment, externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {idFromPath, postAccepted, readPageJson, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/external-findings.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+import {assessedUnit, assessorAppointmentInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`
@@ -32,7 +32,8 @@ async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
 test('the letter for an amended report cites the earlier letter, but correcting a letter number adds no citation', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const page = await postAccepted(t, chief, newReport, report)
-  const sendLetter = (sentLetter: string) => resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
+  const sendLetter = (sentLetter: string) =>
+    resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
   await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
   await sendLetter('มห 0017/8')
   await sendLetter('มห 0017/88')
@@ -64,7 +65,10 @@ test('a report prints recommendation sources and the maximum score, and a reques
     .selectAll()
     .where('id', '=', idFromPath(path))
     .executeTakeFirstOrThrow()
-  const document = parseDecisionContent({...request, content: request.content.replace('ผู้สรุปผลการประเมิน', 'ผู้ลงนามสรุปผลในระบบ')})
+  const document = parseDecisionContent({
+    ...request,
+    content: request.content.replace('ผู้สรุปผลการประเมิน', 'ผู้ลงนามสรุปผลในระบบ'),
+  })
   const [scores, earlier] = document.blocks.filter((block) => block.kind === 'table')
   if (!scores || !earlier) return t.fail('the report has two tables')
   scores.head[2] = numericCell('คะแนน')
@@ -72,7 +76,12 @@ test('a report prints recommendation sources and the maximum score, and a reques
   earlier.rows = earlier.rows.map((row) => [documentCell('-'), ...row.slice(2)])
   const content = JSON.stringify(document)
   const compare = () =>
-    assessmentApproval.drifted?.(deps, deps.db, {...request, document, names: parseFrozenNames(request)}, deps.clock.today())
+    assessmentApproval.drifted?.(
+      deps,
+      deps.db,
+      {...request, document, names: parseFrozenNames(request)},
+      deps.clock.today(),
+    )
   t.deepEqual(await compare(), [])
   scores.rows.pop()
   t.is((await compare())?.length, 1)
@@ -156,7 +165,16 @@ test('an API client may omit `declaredOn`, unless the assessor’s declaration o
 })
 
 test('the assessor of a later assessment can open the earlier received report, but not its working files or notes', async (t) => {
-  const {chief, outsider, assessment: page, sampled, staff, register, accountNameOf, deps} = await unitWithAppointedAssessor(t)
+  const {
+    chief,
+    outsider,
+    assessment: page,
+    sampled,
+    staff,
+    register,
+    accountNameOf,
+    deps,
+  } = await unitWithAppointedAssessor(t)
   await postAccepted(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
   const [note] = (await readPageJson(outsider, `${page}/notes`)).items
   await submitWithTextFile(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
@@ -172,7 +190,12 @@ test('the assessor of a later assessment can open the earlier received report, b
   const name = 'นายวิทยา แสงอรุณ'
   const later = await staff(null, name)
   const next = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2571'}))
-  await postAccepted(t, chief, `${next}/assessors`, assessorAppointmentInput(await register({name}), {accountName: await accountNameOf(later)}))
+  await postAccepted(
+    t,
+    chief,
+    `${next}/assessors`,
+    assessorAppointmentInput(await register({name}), {accountName: await accountNameOf(later)}),
+  )
   t.is((await later.client.get(files[0].href)).status, 200)
   t.notRegex(await readHtml(later, page), /ข้อสงสัยส่วนตัว|ร่าง\.txt/)
   const closed: [Staff, string][] = [

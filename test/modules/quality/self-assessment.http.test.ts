@@ -1,8 +1,19 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {extractFormErrors, readPageJson, postAccepted, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  postAccepted,
+  readPageJson,
+  returnInput,
+  takeNoteInput,
+} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores, buildPracticeScoresInput} from '../../support/quality/assessments.ts'
+import {
+  buildPracticeScoresInput,
+  submitAllPracticeScores,
+  submitAssessmentConclusion,
+  submitPracticeForm,
+} from '../../support/quality/assessments.ts'
 import {rowOpening} from '../../support/tasks.ts'
 
 const assessments = '/audit/quality/assessments'
@@ -161,7 +172,9 @@ test('last year’s reasons are offered, and count only once each is confirmed',
   t.regex((await auditor.client.get(`${own}/scores`)).text, /2569.*ยังไม่ยืนยัน/)
   t.is(first.reason.value, '')
   const save = async (more = {}) => {
-    const fields = Object.entries(await buildPracticeScoresInput(auditor, own, '4')).filter(([name]) => !name.startsWith('reason'))
+    const fields = Object.entries(await buildPracticeScoresInput(auditor, own, '4')).filter(
+      ([name]) => !name.startsWith('reason'),
+    )
     await postAccepted(t, auditor, `${own}/scores`, {...Object.fromEntries(fields), ...more})
   }
   await save()

@@ -3,7 +3,12 @@ import test from 'ava'
 import {CatalogueError} from '#core/rules'
 import {formatCatalogueProblems} from '#core/rules/catalogue-problem.ts'
 import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
-import {calculateScorePercent, requireStandardsEdition, listStandardsEditions, findStandardsInForce} from '#modules/quality/standard/standard.ts'
+import {
+  calculateScorePercent,
+  findStandardsInForce,
+  listStandardsEditions,
+  requireStandardsEdition,
+} from '#modules/quality/standard/standard.ts'
 
 type Json = Record<string, unknown>
 

@@ -4,15 +4,21 @@ import {externalAssessmentRuleSubject} from '#modules/quality/assessment/externa
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAccepted,
+  readPageJson,
+  takeNoteInput,
+} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
+import {submitWithTextFile} from '../../support/external-findings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {submitWithTextFile} from '../../support/others.ts'
-import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
-import {assessedUnit, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
-import {startedPeerAssessment, externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+import {assessedUnit, assessorAppointmentInput, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl, startedPeerAssessment} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
-import {watchWrites} from '../../support/written.ts'
+import {watchWrites} from '../../support/trail-gaps.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`
@@ -121,7 +127,8 @@ test('an assessor who concluded an assessment remains its author after their acc
 test('a declaration of independence is valid for only one assessment, and only if it is recent', async (t) => {
   const {chief, register} = await assessedUnit(t)
   const id = await register({declaredOn: '5/1/2565'})
-  const prepare = async (kind: string) => `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
+  const prepare = async (kind: string) =>
+    `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
   const [first, second] = [await prepare('ministry'), await prepare('comptroller-general')]
   const select = async (team: string, declaredOn: string) =>
     (await chief.client.post(team, assessorAppointmentInput(id, {declaredOn}))).status
@@ -171,7 +178,10 @@ test('an office can switch edition and define bands, but bands do not set the pr
   t.regex((await readPageJson(chief, `${page}/conclusion`)).result, /100.0.*ระดับทอง/)
   await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'สรุป'})
   t.regex(await readHtml(chief, `${page}/print`), />ร้อยละ 100.0</)
-  t.like((await readPageJson(chief, `${assessments}/comparison`)).items[0].cells, [{text: '5.0'}, {text: '3.0', change: null}])
+  t.like((await readPageJson(chief, `${assessments}/comparison`)).items[0].cells, [
+    {text: '5.0'},
+    {text: '3.0', change: null},
+  ])
 })
 
 test('the annual report shows the external assessment status at year end, and the handover shows the current status', async (t) => {
@@ -187,7 +197,12 @@ test('the annual report shows the external assessment status at year end, and th
 
 test('a new letter omits the overall rating that an older release calculated automatically', async (t) => {
   const {chief, deps} = await auditOffice(t)
-  const page = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2569', dueOn: '30/6/2569'}))
+  const page = await postAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({year: '2569', dueOn: '30/6/2569'}),
+  )
   await submitAllPracticeScores(t, chief, page, '4')
   await resubmitForm(t, chief, `${page}/conclusion`, {verdict: 'ผ่าน', summary: 'สรุป', reportedOn: '1/7/2569'})
   const document = JSON.stringify({

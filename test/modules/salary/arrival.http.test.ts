@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
-import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {energyOfficeName, readPageModel} from '../../support/salary/salary.ts'
 
@@ -238,4 +238,7 @@ const moveSample = fc.sample(moveCases, {
 })
 
 for (const [at, given] of moveSample.entries())
-  test.serial(`moves in and out of the province give the same pay in any recording sequence (${at}): ${Object.values(given).join(' ')}`, (t) => playMoves(t, given))
+  test.serial(
+    `moves in and out of the province give the same pay in any recording sequence (${at}): ${Object.values(given).join(' ')}`,
+    (t) => playMoves(t, given),
+  )

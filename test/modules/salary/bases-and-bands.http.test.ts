@@ -1,11 +1,22 @@
 import test from 'ava'
 import {rowField} from '#web'
-import {energyOfficeName, readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  readPageModel,
+  roundsPath,
+  salaryOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 
 test('a salary base or maximum wage with a missing digit needs confirmation', async (t) => {
   const {hr} = await salaryOffice(t)
   const send = (typed: Record<string, string>) =>
-    submitWithOverrides(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2569', source: 'ตาราง', confirmed: 'none', ...typed})
+    submitWithOverrides(hr, `${roundsPath}/tables/new`, {
+      validFrom: '1/10/2569',
+      source: 'ตาราง',
+      confirmed: 'none',
+      ...typed,
+    })
   t.is((await send({validFrom: '1/10/2560'})).status, 303)
   const mistyped = {[rowField('lowerBase', '5')]: '2,441', [rowField('maximum', 'services')]: '2,021'}
   const {status, text} = await send(mistyped)

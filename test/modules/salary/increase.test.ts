@@ -4,7 +4,13 @@ import {calculateIncrease} from '#modules/salary/increase.ts'
 import type {SalaryLaw} from '#modules/salary/law.ts'
 import type {LineFigures} from '#modules/salary/line/line.store.ts'
 import {monthsByStatus} from '#modules/salary/line/read-records.ts'
-import {rateCellKey, increaseAtPercent, increaseOfLine, proposeRates, calculatePoolTotals} from '#modules/salary/pool/pool.ts'
+import {
+  calculatePoolTotals,
+  increaseAtPercent,
+  increaseOfLine,
+  proposeRates,
+  rateCellKey,
+} from '#modules/salary/pool/pool.ts'
 import {findSalaryBase, shippedBases} from '#modules/salary/table/salary-table.ts'
 
 const law: SalaryLaw = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
 import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
@@ -74,7 +74,8 @@ test('a manually drafted order whose source salary changed after signing needs c
   const {hr, governor, people, ordered, save, text} = await salaryAmendmentOffice(t)
   const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
   const order = (await postAcceptedForm(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
-  for (const {id} of [people.เอก, people.โท]) await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
+  for (const {id} of [people.เอก, people.โท])
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
   const request = await save(`${order}/proposal`)
   await postAcceptedForm(t, governor, `${request}/signature`, approve)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
@@ -101,7 +102,9 @@ test('a grievance upheld after October amends both rounds in one request, and ne
   const order = await takeOver(drafted)
   await issue(order)
   t.is(await salaryOf(official.id), (29_500 + 2190 + 730) * 100)
-  const request = (await readPageModel(hr, order)).facts.find(({href}: {href: string}) => href?.startsWith('/decisions')).href
+  const request = (await readPageModel(hr, order)).facts.find(({href}: {href: string}) =>
+    href?.startsWith('/decisions'),
+  ).href
   t.regex(await text(request), /รวม 2 ฉบับ.*เกินวงเงิน 543.90 บาท \(ที่มาของเงิน: กรมจัดสรรเพิ่ม/)
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
@@ -130,7 +133,8 @@ test('each department has its own order and list with totals, under one short me
 })
 
 test('a special pay order cites the increase order, cannot be issued before it, ends with the half-year and is amended separately', async (t) => {
-  const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} = await salaryAmendmentOffice(t)
+  const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} =
+    await salaryAmendmentOffice(t)
   const {round, order, special, row} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เพดาน/.test(each.ชื่อและนามสกุล))
   await signOnPaper(await save(`${order}/proposal`))
@@ -196,7 +200,10 @@ test('a backdated salary can be inserted before later salaries, but cannot repla
   t.is((await change('1/2/2570')).status, 303)
   await runJobsOrFail(t, deps)
   t.is(await salaryOf(people.เอก.id), 2_898_000)
-  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
+  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, [
+    {arrears: 'ตกเบิก 3,000 บาท'},
+    {arrears: 'ตกเบิก 1,000 บาท'},
+  ])
 })
 
 test('a draft from an older release without frozen terms prints the amounts that it applies, and is still checked for changes', async (t) => {

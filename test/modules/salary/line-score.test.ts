@@ -1,5 +1,11 @@
 import test from 'ava'
-import {type SalaryLineAnswers, listAnswersAboveRecord, meanScore, type RecordedLineFacts, resolveLineFacts} from '#modules/salary/line/line.ts'
+import {
+  listAnswersAboveRecord,
+  meanScore,
+  type RecordedLineFacts,
+  resolveLineFacts,
+  type SalaryLineAnswers,
+} from '#modules/salary/line/line.ts'
 import type {SalaryRoundTable} from '#modules/salary/tables.ts'
 
 const round = {

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {salaryAmendmentOffice, salaryAmendmentsUrl} from '../../support/late-papers.ts'
 import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
@@ -69,7 +69,10 @@ test('a newcomer recorded after the salary round creates a task on the Today pag
   const {hr, id, people, ordered, cancel, draft, issue, text} = await salaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   await issue((await draft('10')).order)
-  const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {toUnitId: id(energyOfficeName), toPositionNumber: '55'})
+  const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {
+    toUnitId: id(energyOfficeName),
+    toPositionNumber: '55',
+  })
   t.regex((await hr.get('/')).text, new RegExp(salaryAmendmentsUrl))
   t.regex(await text(salaryAmendmentsUrl), /เอก ทดสอบ.*ยังไม่มีชื่อในคำสั่ง/)
   await cancel(move)
@@ -107,7 +110,9 @@ async function lateMoves(t: ExecutionContext) {
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'นครพนม'})
   await ordered(people.โท.id, 'move-in', '16/8/2570', {toUnitId: id(energyOfficeName), toPositionNumber: '55'})
   const ofLeaver = await save(salaryAmendmentsUrl, {people: people.เอก.id})
-  const {next} = (await readPageModel(office.hr, salaryAmendmentsUrl)).items.find(({name}: {name: string}) => name.includes('โท'))
+  const {next} = (await readPageModel(office.hr, salaryAmendmentsUrl)).items.find(({name}: {name: string}) =>
+    name.includes('โท'),
+  )
   const ofNewcomer = await save(next.href, {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0', remark: 'ย้ายมา'})
   const budgetIn = async (draft: string) =>
     (await office.text(`${draft}/print`)).match(/วงเงินของ\S+ (\S+) บาท ใช้ทั้งสิ้น (\S+) บาท/)?.slice(1)

@@ -4,7 +4,13 @@ import {scheduleJob} from '#services/jobs'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
-import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {
+  appraisalIndicatorInput,
+  loadOfficialAppraisal,
+  postWithCurrentVersion,
+  runJobsOrFail,
+  uniformLevelsInput,
+} from '../../support/performance/appraisals.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {orderedRound} from '../../support/salary/ordered-round.ts'
 import {readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
@@ -34,7 +40,10 @@ async function begunForms(t: ExecutionContext) {
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague])
-    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {
+      ...appraisalIndicatorInput,
+      agreed: 'yes',
+    })
   await office.confirmTable()
   await office.stateLeaveComplete()
   return office
@@ -58,7 +67,12 @@ test('an imported total score closes an appraisal form in progress, and withdraw
 
 test('the announcement of the percentages names nobody who has an appraisal form', async (t) => {
   const {deps, hr, head, official, save, begin, settle, issue} = await begunForms(t)
-  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('5'))
+  await postWithCurrentVersion(
+    t,
+    head.client,
+    `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`,
+    uniformLevelsInput('5'),
+  )
   const {round} = await begin()
   await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   await hr.upload(`${round}/scores`, {}, csv(everybody))
@@ -164,7 +178,10 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
 test('the steps after the orders can be recorded on different days', async (t) => {
   const {hr, round, save} = await orderedRound(t)
   await save(`${round}/notification`, {publishedOn: '20/5/2570'})
-  t.deepEqual(Object.keys((await readPageModel(hr, `${round}/notification`)).form.fields), ['letterSentOn', 'sentToPayerOn'])
+  t.deepEqual(Object.keys((await readPageModel(hr, `${round}/notification`)).form.fields), [
+    'letterSentOn',
+    'sentToPayerOn',
+  ])
   await save(`${round}/notification`, {letterSentOn: '20/5/2570', sentToPayerOn: '20/5/2570'})
   t.is((await readPageModel(hr, round)).next, null)
 })

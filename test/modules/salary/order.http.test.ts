@@ -11,7 +11,14 @@ import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {energyOfficeName, ratesWithinBudget, readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  ratesWithinBudget,
+  readPageModel,
+  roundsPath,
+  salaryOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 import {createApiClient} from '../../support/services/tokens.ts'
 
 const rowsAt = async (client: Client, path: string) =>
@@ -170,7 +177,10 @@ test('the lines of a round’s order cannot be edited directly, but the round ca
   t.is((await hr.post(`${round}/reopening`, {reason: 'สายไป'})).status, 409)
   const undo = {...recordedOrderInput, effectiveOn: '1/4/2570', correctsOrderId: second.split('/').at(-1) ?? ''}
   t.is((await hr.post('/personnel/orders/recorded', {...undo, kind: 'correct'})).status, 422)
-  const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', {...undo, kind: 'cancel'})).replace(/\?.*/, '')
+  const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', {...undo, kind: 'cancel'})).replace(
+    /\?.*/,
+    '',
+  )
   await postAcceptedForm(t, hr, `${cancelling}/enforcement`, {version: '1'})
   await runJobsOrFail(t, deps)
   t.is(await salaryOf(official.id), 2_547_000)
@@ -212,7 +222,11 @@ test('a score corrected after the order leads to an amending order for that offi
 test('special pay has an order of its own, and somebody who has left since still gets his increase', async (t) => {
   const office = await salaryOffice(t)
   const {deps, hr, people, save, settle, issue, salaryOf} = office
-  const top = await office.somebody(energyOfficeName, {firstName: 'เพดาน', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000})
+  const top = await office.somebody(energyOfficeName, {
+    firstName: 'เพดาน',
+    positionLevel: 'ชำนาญการพิเศษ',
+    salary: 6_890_000,
+  })
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   async function leaves(officialId: string, validFrom: string) {
     const status = 'พ้นจากราชการ'
@@ -241,7 +255,9 @@ test('special pay has an order of its own, and somebody who has left since still
   await issue(orders[0] ?? '')
   t.is(await salaryOf(top.id), 6_904_000)
   t.is(await salaryOf(people.เอก.id), 2_886_000)
-  t.like((await readPageModel(hr, orders[2] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
+  t.like((await readPageModel(hr, orders[2] ?? '')).lines, [
+    {name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'},
+  ])
 })
 
 test('an official who retires on 30 September gets the increase on that date by a separate order, without special pay', async (t) => {
@@ -254,7 +270,9 @@ test('an official who retires on 30 September gets the increase on that date by 
   const {round, row} = await office.begin('2026-10-01-officials')
   await save(`${round}/conditions`, {conductDeclared: 'yes'})
   for (const {href} of (await readPageModel(hr, round)).pools)
-    for (const line of (await readPageModel(hr, href)).items.filter(({verdict}: {verdict: string}) => verdict === 'unanswered'))
+    for (const line of (await readPageModel(hr, href)).items.filter(
+      ({verdict}: {verdict: string}) => verdict === 'unanswered',
+    ))
       await save(`${line.href}/answers`, {isHere: line.name.includes('อาวุธ') ? 'yes' : 'no', score: '90'})
   const [order = '', ...others] = await settle(round)
   t.deepEqual(others, [])

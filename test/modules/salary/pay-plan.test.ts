@@ -2,14 +2,14 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {
-  calculateEarlierArrears,
   arrearsCutoffDate,
-  prorateByMonth,
-  payChangeByOrderLine,
-  findRowValidOn,
-  findNextSalary,
-  type PayRow,
   buildPayPlan,
+  calculateEarlierArrears,
+  findNextSalary,
+  findRowValidOn,
+  type PayRow,
+  payChangeByOrderLine,
+  prorateByMonth,
 } from '#modules/salary/order/pay-plan.ts'
 
 const april = '2027-04-01'
@@ -237,5 +237,9 @@ test('the next salary is the first valid one that changes what is paid', (t) => 
 })
 
 test('arrears run to the last day of the current month', (t) => {
-  t.deepEqual(['2027-01-31', '2028-02-01', '2027-12-15'].map(arrearsCutoffDate), ['2027-01-31', '2028-02-29', '2027-12-31'])
+  t.deepEqual(['2027-01-31', '2028-02-01', '2027-12-15'].map(arrearsCutoffDate), [
+    '2027-01-31',
+    '2028-02-29',
+    '2027-12-31',
+  ])
 })

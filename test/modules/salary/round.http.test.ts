@@ -4,17 +4,28 @@ import {verifyTrail} from '#services/seals'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {recordedColumns} from '../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {runJobsOrFail, moveOfficialToUnit, treasury} from '../../support/performance/appraisals.ts'
+import {moveOfficialToUnit, runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {energyOfficeName, ratesWithinBudget, readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {
+  energyOfficeName,
+  ratesWithinBudget,
+  readPageModel,
+  roundsPath,
+  salaryOffice,
+  submitWithOverrides,
+} from '../../support/salary/salary.ts'
 
 test('a salary round cannot start until HR has confirmed a salary table in force, and cannot start twice', async (t) => {
   const {hr, confirmTable, begin} = await salaryOffice(t)
   const tables = `${roundsPath}/tables/new`
   t.true((await hr.get(`${roundsPath}/new`)).location?.startsWith(tables))
-  const swapped = await submitWithOverrides(hr, tables, {validFrom: '1/5/2570', 'lowerBase-0': '18,110', 'upperBase-0': '12,310'})
+  const swapped = await submitWithOverrides(hr, tables, {
+    validFrom: '1/5/2570',
+    'lowerBase-0': '18,110',
+    'upperBase-0': '12,310',
+  })
   t.is(swapped.status, 422)
   for (const words of ['ฐานล่างต้องไม่สูงกว่า', 'ฐานบนต้องไม่ต่ำกว่า', 'value="18,110"'])
     t.true(swapped.text.includes(words), words)
@@ -124,7 +135,8 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
 test('percentages can be previewed without saving, and exceeding the budget by 9.80 baht is rejected', async (t) => {
   const {hr, save, answered} = await salaryOffice(t)
   const {pool, row} = await answered()
-  const tried = (typed: object) => readPageModel(hr, `${pool}?${new URLSearchParams({try: 'yes', ...ratesWithinBudget, ...typed})}`)
+  const tried = (typed: object) =>
+    readPageModel(hr, `${pool}?${new URLSearchParams({try: 'yes', ...ratesWithinBudget, ...typed})}`)
   const over = {'rate-วิชาการ-ดีเด่น': '3.6'}
   t.like((await tried({})).totals, {payroll: 14_334_000, budget: 430_020, used: 429_000, remainder: 1020})
   t.like((await tried(over)).tiles[3], {value: '9.80', tone: 'danger'})
@@ -139,7 +151,11 @@ test('percentages can be previewed without saving, and exceeding the budget by 9
   t.like(await row('เอก'), {percent: '3.50', raised: '860', salaryAfter: '28,860'})
   const {own} = await row('โท')
   t.is((await submitWithOverrides(hr, own, {ownPercent: '2'})).status, 422, 'it needs a reason')
-  t.is((await submitWithOverrides(hr, own, {ownPercent: '3.1', remark: 'ผลงานเด่น'})).status, 422, 'it is over the budget')
+  t.is(
+    (await submitWithOverrides(hr, own, {ownPercent: '3.1', remark: 'ผลงานเด่น'})).status,
+    422,
+    'it is over the budget',
+  )
   await save(own, {ownPercent: '2', remark: 'เหตุผล'})
   t.like(await row('โท'), {percent: '2.00', raised: '730', isOwn: true})
   const proposed = await readPageModel(hr, `${pool}?try=propose&reservePercent=0.1`)
@@ -222,7 +238,11 @@ test('when an official’s duplicate files are merged during a round, one line r
   const {hr, people, save, answered} = office
   let twin = ''
   const {pool} = await answered(async () => {
-    twin = await insertTestOfficial(office.deps, office.id(energyOfficeName), {firstName: 'เอก', surname: 'ทดสอบ', salary: 2_800_000})
+    twin = await insertTestOfficial(office.deps, office.id(energyOfficeName), {
+      firstName: 'เอก',
+      surname: 'ทดสอบ',
+      salary: 2_800_000,
+    })
   })
   t.is((await readPageModel(hr, pool)).totals.payroll, 14_334_000 + 2_800_000)
   await save(`/personnel/officials/${people.เอก.id}/merger/${twin}`, {reason: 'แฟ้มซ้ำ'})

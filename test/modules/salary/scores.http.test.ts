@@ -1,7 +1,13 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {
+  appraisalIndicatorInput,
+  loadOfficialAppraisal,
+  postWithCurrentVersion,
+  runJobsOrFail,
+  uniformLevelsInput,
+} from '../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {energyOfficeName, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
@@ -128,8 +134,16 @@ test('the preview shows the unreleased appraisal total or earlier imported score
   await postAcceptedForm(t, hr, `${path}/forms`)
   await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague])
-    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
-  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('4'))
+    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {
+      ...appraisalIndicatorInput,
+      agreed: 'yes',
+    })
+  await postWithCurrentVersion(
+    t,
+    head.client,
+    `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`,
+    uniformLevelsInput('4'),
+  )
   await confirmTable()
   const {round} = await begin()
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'มานะ อดทน,70')

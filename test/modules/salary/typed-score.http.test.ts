@@ -2,7 +2,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
-import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion, treasury} from '../../support/performance/appraisals.ts'
+import {
+  appraisalIndicatorInput,
+  loadOfficialAppraisal,
+  postWithCurrentVersion,
+  runJobsOrFail,
+  treasury,
+  uniformLevelsInput,
+} from '../../support/performance/appraisals.ts'
 import {orderedRound} from '../../support/salary/ordered-round.ts'
 import {readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'

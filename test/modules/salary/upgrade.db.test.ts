@@ -15,6 +15,9 @@ test('after an upgrade, a round with one order for all departments needs no amen
   const raised = deps.db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('retires', '=', 0)
   const {id} = await raised.where('raised', '>', 0).orderBy('salary').executeTakeFirstOrThrow()
   const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
-  const order = await postAcceptedForm(t, hr, `${roundsPath}/results/${id}/amendment`, {ownPercent: '0', remark: 'ร้อยละผิด'})
+  const order = await postAcceptedForm(t, hr, `${roundsPath}/results/${id}/amendment`, {
+    ownPercent: '0',
+    remark: 'ร้อยละผิด',
+  })
   t.regex((await readPageModel(hr, `${order.replace(/\?.*/, '')}/print`)).arrears.rows[0].total, /^เรียกคืน/)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
-import {prefilledValues, type Fields} from '../../support/personnel/official-form.ts'
+import {type Fields, prefilledValues} from '../../support/personnel/official-form.ts'
 import {ratesWithinBudget, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'

@@ -1,4 +1,4 @@
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const engagement = (state: 'planned' | 'notified' | 'fieldwork' | 'response', below = '') =>
   firstRecordPath(`/audit/engagements/:id${below}`, ({db}) =>

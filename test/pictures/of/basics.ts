@@ -1,4 +1,4 @@
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const as = 'hr-head'
 

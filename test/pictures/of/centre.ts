@@ -1,4 +1,4 @@
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const formOf = (state: 'new' | 'ours', form: string) =>
   firstRecordPath(`/damrongtham/matters/:id/${form}`, ({db}) =>

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const calledMeetings = ({db}: Deps) => db.selectFrom('meeting').where('state', '=', 'called').orderBy('id')
 const called = (deps: Deps) => calledMeetings(deps).select('id')
@@ -10,7 +10,9 @@ export const pictures: Pictures = {
   agenda: {as: 'secretary', path: '/meetings/new'},
   notice: {
     as: 'secretary',
-    path: firstRecordPath('/meetings/:id/notice', ({db}) => db.selectFrom('meeting').select('id').where('state', '=', 'draft')),
+    path: firstRecordPath('/meetings/:id/notice', ({db}) =>
+      db.selectFrom('meeting').select('id').where('state', '=', 'draft'),
+    ),
   },
   room: {
     as: 'secretary',

@@ -1,4 +1,4 @@
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const year = (kind: 'ethics' | 'openness' | 'pmqa') =>
   firstRecordPath('/duties/years/:id', ({db}) =>

@@ -1,6 +1,6 @@
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {type Pictures, firstRecordPath} from '../picture.ts'
+import {firstRecordPath, type Pictures} from '../picture.ts'
 
 const as = 'hr-head'
 const mark = '.page-actions'

@@ -1,19 +1,19 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {consoleActor, buildAbility, can, canSome, roles, transact} from '#core'
+import {buildAbility, can, canSome, consoleActor, roles, transact} from '#core'
 import {
-  findOpenAccountId,
   accounts,
-  findAccountActor,
   confirmGrant,
-  grantRole,
-  createPasswordLink,
   createAccount,
+  createPasswordLink,
+  findAccountActor,
+  findOpenAccountId,
+  grantRole,
   recordSignIn,
 } from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
-import {grantsInForce} from '#services/accounts/role-grant.store.ts'
+import {grantsInForce} from '#services/accounts/role-grant/role-grant.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -39,20 +39,30 @@ test('an administrator has permissions for accounts and settings, but none for o
   t.true(can(caller.ability, 'change', 'Setting', {}))
 })
 
-quick(test)('no role allows users to assign a role to themselves, or to confirm an assignment that they made or received', (t) => {
-  const mayForOthers = new Set<string>()
-  for (const role of roles) {
-    const ability = buildAbility([abilities], grantOf(role), new Map())
-    t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
-    const waiting = {awaitsSecond: 1, confirmedAt: null, revokedAt: null, role, accountId: 'other', grantedBy: 'third'}
-    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
-    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
-    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
-    if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
-    if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
-  }
-  t.is(mayForOthers.size, 2)
-})
+quick(test)(
+  'no role allows users to assign a role to themselves, or to confirm an assignment that they made or received',
+  (t) => {
+    const mayForOthers = new Set<string>()
+    for (const role of roles) {
+      const ability = buildAbility([abilities], grantOf(role), new Map())
+      t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
+      const waiting = {
+        awaitsSecond: 1,
+        confirmedAt: null,
+        revokedAt: null,
+        role,
+        accountId: 'other',
+        grantedBy: 'third',
+      }
+      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
+      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
+      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
+      if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
+      if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
+    }
+    t.is(mayForOthers.size, 2)
+  },
+)
 
 quick(test)('the ban on self-assignment applies even when another module allows assigning the role', (t) => {
   const everything = modules.flatMap((module) => module.abilities ?? [])

@@ -1,7 +1,13 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {person} from '../../support/people.ts'
-import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, setUpAccountsOffice, password} from './office.ts'
+import {
+  createPasswordAccount,
+  extractResponseCookies,
+  listRecordedEventTypes,
+  password,
+  setUpAccountsOffice,
+} from './office.ts'
 
 const newPassword = 'แม่น้ำโขง ไหลผ่านมุกดาหาร'
 const both = {password: newPassword, passwordAgain: newPassword}

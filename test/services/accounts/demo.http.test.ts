@@ -1,6 +1,6 @@
 import test from 'ava'
 import {onceOf} from '../../support/database.ts'
-import {createPasswordAccount, extractResponseCookies, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
+import {createPasswordAccount, extractResponseCookies, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
 test('in demo mode, a visitor can sign in with one click as any account, listed by role and unit', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t, {demo: true})
@@ -46,17 +46,20 @@ test('the demo uses English for a browser that prefers it, even after signing in
 })
 
 // Runs only on the embedded database, because on a server the test's two offices would share one database.
-onceOf(test)('pages stay in Thai if the browser prefers it, if the visitor chose it, or outside demo mode', async (t) => {
-  const {deps, client} = await setUpAccountsOffice(t, {demo: true})
-  const real = await setUpAccountsOffice(t)
-  for (const each of [deps, real.deps]) await createPasswordAccount(each, 'malee')
-  for (const page of [
-    await client.get('/sign-in', {'accept-language': 'th,en;q=0.9'}),
-    await client.as('mukda_lang=th').get('/sign-in', english),
-    await real.client.get('/sign-in', english),
-  ])
-    t.regex(page.text, /<html lang="th"/)
-})
+onceOf(test)(
+  'pages stay in Thai if the browser prefers it, if the visitor chose it, or outside demo mode',
+  async (t) => {
+    const {deps, client} = await setUpAccountsOffice(t, {demo: true})
+    const real = await setUpAccountsOffice(t)
+    for (const each of [deps, real.deps]) await createPasswordAccount(each, 'malee')
+    for (const page of [
+      await client.get('/sign-in', {'accept-language': 'th,en;q=0.9'}),
+      await client.as('mukda_lang=th').get('/sign-in', english),
+      await real.client.get('/sign-in', english),
+    ])
+      t.regex(page.text, /<html lang="th"/)
+  },
+)
 
 test('the English demo opens in English for a Thai browser, until the visitor switches', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t, {demo: true, demoLang: 'en'})

@@ -18,8 +18,15 @@ async function register(t: ExecutionContext, {demo = false} = {}) {
   const province = named('จังหวัดมุกดาหาร').id
   const office = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
-  const head = await insertTestOfficial(deps, office, {firstName: 'หัวหน้า', positionType: 'อำนวยการ', positionLevel: 'สูง'})
-  const clerk = await insertTestOfficial(deps, named('กลุ่มงานความมั่นคง').id, {firstName: 'มาลี', email: 'Malee@office.example'})
+  const head = await insertTestOfficial(deps, office, {
+    firstName: 'หัวหน้า',
+    positionType: 'อำนวยการ',
+    positionLevel: 'สูง',
+  })
+  const clerk = await insertTestOfficial(deps, named('กลุ่มงานความมั่นคง').id, {
+    firstName: 'มาลี',
+    email: 'Malee@office.example',
+  })
   const plain = await insertTestOfficial(deps, office, {firstName: 'สมพร', email: null})
   await insertTestOfficial(deps, office, {firstName: 'พ้นแล้ว', status: 'พ้นจากราชการ'})
   await insertTestOfficial(deps, treasury, {firstName: 'คลัง'})
@@ -138,7 +145,10 @@ test('invitations are emailed to ordinary officials who have an email address, a
   t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
 })
 
-quick(test)('a generated username is always unique, and falls back to a numbered name if the email address is unusable', (t) => {
-  t.is(generateAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
-  t.is(generateAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
-})
+quick(test)(
+  'a generated username is always unique, and falls back to a numbered name if the email address is unusable',
+  (t) => {
+    t.is(generateAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
+    t.is(generateAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
+  },
+)

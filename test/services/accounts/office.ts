@@ -2,8 +2,8 @@ import type {ExecutionContext} from 'ava'
 import type {Deps, Module, Role} from '#core'
 import {type Clock, newId} from '#lib'
 import {accounts} from '#services/accounts'
-import {hashPassword} from '#services/accounts/password.ts'
-import {type TestResponse, type Client, serve, testDay, testDeps} from '../../support/app.ts'
+import {hashPassword} from '#services/accounts/password/password.ts'
+import {type Client, serve, type TestResponse, testDay, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 /** A clock that stands still until the test moves it. */
@@ -57,7 +57,12 @@ export const password = 'สะพานมิตรภาพ ข้ามโข
 let hash: Promise<string> | undefined
 
 /** Creates an account with the given roles, which can sign in with the shared test `password`. */
-export async function createPasswordAccount(deps: Deps, accountName: string, roles: Role[] = [], unitId: string | null = null) {
+export async function createPasswordAccount(
+  deps: Deps,
+  accountName: string,
+  roles: Role[] = [],
+  unitId: string | null = null,
+) {
   hash ??= hashPassword(password)
   const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
   await deps.db

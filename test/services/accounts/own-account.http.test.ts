@@ -3,13 +3,24 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {purgeExpiredSessionData} from '#services/accounts'
 import {changeSetting, settings} from '#services/settings'
-import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, type AccountsOffice, setUpAccountsOffice, password} from './office.ts'
+import {
+  type AccountsOffice,
+  createPasswordAccount,
+  extractResponseCookies,
+  listRecordedEventTypes,
+  password,
+  setUpAccountsOffice,
+} from './office.ts'
 
 const another = 'ผ้าหมักโคลน หนองสูง'
 const change = {oldPassword: password, password: another, passwordAgain: another}
 
 const signIn = async ({client}: AccountsOffice, input = password) =>
-  client.as(extractResponseCookies(await client.post('/sign-in', {accountName: 'malee', password: input}, {'user-agent': chrome})))
+  client.as(
+    extractResponseCookies(
+      await client.post('/sign-in', {accountName: 'malee', password: input}, {'user-agent': chrome}),
+    ),
+  )
 
 const chrome =
   'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36'

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
 import {officialIndex} from '#services/accounts'
-import {createPasswordAccount, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
+import {createPasswordAccount, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
 /** Inserts an official as the personnel module would. */
 async function official(deps: Deps, firstName: string, surname: string, unitId: string): Promise<string> {

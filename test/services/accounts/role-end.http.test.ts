@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {migrate, transact, translator} from '#core'
-import {responsibilities} from '#services/accounts/responsibilities.ts'
+import {responsibilities} from '#services/accounts/role-grant/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
 import {releasedDatabase} from '../../support/released.ts'
-import {paperSigningOffice, extractErrorFields} from '../../support/services/pen-office.ts'
+import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
 
 const name = 'นายเดิม ครองเมือง'
 const order = {reason: 'ย้าย', orderNumber: '9/2570'}
@@ -37,7 +37,11 @@ test('a past meeting keeps its chair after the chair’s role and account end, u
   const {deps, unitId, staff, admin, governor, hr, end} = await governed(t)
   const secretary = await staff('committee-secretary', 'เลขานุการ')
   const committeeId = await insertTestCommittee(deps, unitId)
-  const memberId = await insertTestMember(deps, committeeId, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
+  const memberId = await insertTestMember(deps, committeeId, {
+    capacity: 'chair',
+    office: 'governor',
+    name: 'ผู้ว่าราชการจังหวัด',
+  })
   const meetingOn = (heldOn: string) =>
     postAccepted(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ศาลากลาง'})
   const meetings = [await meetingOn('18/1/2570'), await meetingOn('15/1/2570'), await meetingOn('22/1/2570')]

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {createPasswordAccount, listRecordedEventTypes, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
+import {createPasswordAccount, insertStandaloneUnit, listRecordedEventTypes, setUpAccountsOffice} from './office.ts'
 
 const asked = <U extends string | null>(role: string, unitId: U, more: object = {}) => ({
   role,
@@ -115,7 +115,9 @@ test('a role assignment can be confirmed by a holder of the same role, but not b
   const auditor = await createPasswordAccount(deps, 'auditor', ['auditor'])
   const clerk = await createPasswordAccount(deps, 'hr', ['hr-officer'])
   const malee = await createPasswordAccount(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
+  await client
+    .as(admin.cookie)
+    .postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
   const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
@@ -132,7 +134,9 @@ test('the second person may refuse with a reason, and the role never takes effec
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const head = await createPasswordAccount(deps, 'head', ['head-of-office'])
   const malee = await createPasswordAccount(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await insertStandaloneUnit(deps)))
+  await client
+    .as(admin.cookie)
+    .postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await insertStandaloneUnit(deps)))
   const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
@@ -182,7 +186,9 @@ test('the initial-setup waiver of confirmation does not apply again after all ov
   await deps.db.updateTable('roleGrant').set({toDay: '2026-09-30'}).where('accountId', '=', old.accountId).execute()
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', gone.accountId).execute()
   const malee = await createPasswordAccount(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await insertStandaloneUnit(deps)))
+  await client
+    .as(admin.cookie)
+    .postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await insertStandaloneUnit(deps)))
   const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
@@ -298,7 +304,9 @@ test('assigning a privileged role invalidates the account’s existing password 
   await createPasswordAccount(deps, 'head', ['head-of-office'])
   const malee = await createPasswordAccount(deps, 'malee')
   const {link} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
+  await client
+    .as(admin.cookie)
+    .postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
   t.is((await client.getJson(new URL(link).pathname)).status, 404)
   const {waits} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
   t.true(waits, 'the role has not taken effect yet, but whoever sets the password now would hold it then')

@@ -6,7 +6,7 @@ import {fromPaper} from '#services/from-paper'
 import {mandates} from '#services/mandates'
 import {roleOrderTasks} from '#services/mandates/role-order.tasks.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {createPasswordAccount, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
+import {createPasswordAccount, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {
   const {deps, client, clock} = await setUpAccountsOffice(t, {modules: [files, fromPaper, mandates]})

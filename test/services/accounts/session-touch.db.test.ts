@@ -1,7 +1,7 @@
 import {mock} from 'node:test'
 import test from 'ava'
 import {addMs} from '#lib'
-import {createSessionActivityRecorder} from '#services/accounts/session.store.ts'
+import {createSessionActivityRecorder} from '#services/accounts/session/session.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 

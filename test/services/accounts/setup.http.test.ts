@@ -1,7 +1,13 @@
 import test from 'ava'
 import {firstRunCode} from '#services/accounts'
-import {firstAccountId, isSetupCode} from '#services/accounts/setup.actions.ts'
-import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, setUpAccountsOffice, password} from './office.ts'
+import {firstAccountId, isSetupCode} from '#services/accounts/setup/setup.actions.ts'
+import {
+  createPasswordAccount,
+  extractResponseCookies,
+  listRecordedEventTypes,
+  password,
+  setUpAccountsOffice,
+} from './office.ts'
 
 const first = {accountName: 'Somsri.P', name: 'สมศรี ใจดี', password, passwordAgain: password}
 
@@ -36,7 +42,11 @@ test('the setup code from the console creates the first administrator, with no a
     waived: 'first-run',
     awaitsSecond: 0,
   })
-  t.deepEqual(await listRecordedEventTypes(deps), ['identity.account.created', 'identity.role-grant.made', 'identity.sign-in.made'])
+  t.deepEqual(await listRecordedEventTypes(deps), [
+    'identity.account.created',
+    'identity.role-grant.made',
+    'identity.sign-in.made',
+  ])
   const row = await deps.db.selectFrom('account').selectAll().executeTakeFirstOrThrow()
   t.is(row.accountName, 'somsri.p')
   t.regex(row.passwordHash ?? '', /^\$argon2id\$v=19\$m=19456,t=2,p=1\$/)

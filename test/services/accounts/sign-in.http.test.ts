@@ -1,9 +1,16 @@
 import test from 'ava'
 import {anonymousActor, transact} from '#core'
-import {buildRateLimitKey} from '#services/accounts/sign-in.actions.ts'
-import type {signInRateLimits} from '#services/accounts/sign-in.ts'
-import {countAttempt} from '#services/accounts/sign-in-failure.store.ts'
-import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, type AccountsOffice, setUpAccountsOffice, password} from './office.ts'
+import {buildRateLimitKey} from '#services/accounts/sign-in/sign-in.actions.ts'
+import type {signInRateLimits} from '#services/accounts/sign-in/sign-in.ts'
+import {countAttempt} from '#services/accounts/sign-in/sign-in-failure.store.ts'
+import {
+  type AccountsOffice,
+  createPasswordAccount,
+  extractResponseCookies,
+  listRecordedEventTypes,
+  password,
+  setUpAccountsOffice,
+} from './office.ts'
 
 const wrong = 'ไม่ใช่รหัสผ่านนี้แน่นอน'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {toClientNetwork} from '#lib'
-import {signInRateLimits, toSafeRedirectPath, calculateBackoffSeconds} from '#services/accounts/sign-in.ts'
+import {calculateBackoffSeconds, signInRateLimits, toSafeRedirectPath} from '#services/accounts/sign-in/sign-in.ts'
 
 test('the redirect after sign-in rejects external and malformed URLs, and keeps local paths', (t) => {
   for (const to of [
@@ -46,11 +46,15 @@ test('the sign-in delay starts after the allowed failures, doubles each time, an
     [0, 0, 5, 10, 20],
   )
   fc.assert(
-    fc.property(fc.integer({min: 0, max: 1e9}), fc.constantFrom(...Object.values(signInRateLimits)), (failures, limit) => {
-      const wait = calculateBackoffSeconds(failures, limit)
-      t.true(wait >= 0 && wait <= limit.most)
-      t.true(calculateBackoffSeconds(failures + 1, limit) >= wait)
-    }),
+    fc.property(
+      fc.integer({min: 0, max: 1e9}),
+      fc.constantFrom(...Object.values(signInRateLimits)),
+      (failures, limit) => {
+        const wait = calculateBackoffSeconds(failures, limit)
+        t.true(wait >= 0 && wait <= limit.most)
+        t.true(calculateBackoffSeconds(failures + 1, limit) >= wait)
+      },
+    ),
   )
 })
 

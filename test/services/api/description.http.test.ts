@@ -8,7 +8,7 @@ import {readText} from '#lib'
 import {decryptPetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '#modules/personnel'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
-import {findRequiredTokenArea, isRouteOpenToTokens} from '#services/api/reach.ts'
+import {findRequiredTokenArea, isRouteOpenToTokens} from '#services/api/token-access.ts'
 import {findRoutePattern, loadModuleRoutes} from '#web'
 import {addresses, isAccountAllowed} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
@@ -110,7 +110,9 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
   const seen = new Set<string>()
   for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
     const client = await signedInClient(deps, nobody, account)
-    const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && isAccountAllowed(may, account))
+    const own = Object.entries(addresses).filter(
+      ([each, may]) => /^GET [^:.]+$/.test(each) && isAccountAllowed(may, account),
+    )
     const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
     for (const [route, href] of ahead) {
       const page = seen.has(route) ? null : await client.getJson(href)
@@ -159,19 +161,22 @@ once('the example’s JSON pages and form fields match the OpenAPI description',
   t.true(pages > 300 && described > 0.8 * named.length)
 })
 
-once('every route listed as open to API tokens exists, and none signs documents or reveals encrypted data', async (t) => {
-  const deps = await testDeps(t)
-  const lines = readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n')
-  t.deepEqual(lines, lines.toSorted())
-  const wrong = []
-  for (const [route = '', ...methods] of lines.map((line) => line.split(' ')))
-    for (const method of methods) {
-      const path = route.replace(/:\w+/g, '1')
-      const isOpen = isRouteOpenToTokens(method, route) && findRequiredTokenArea(deps.modules, method, path) !== null
-      if (!isOpen || (await findRoutePattern(deps, method, path)) !== route) wrong.push(`${method} ${route}`)
-    }
-  t.deepEqual(wrong, [])
-})
+once(
+  'every route listed as open to API tokens exists, and none signs documents or reveals encrypted data',
+  async (t) => {
+    const deps = await testDeps(t)
+    const lines = readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n')
+    t.deepEqual(lines, lines.toSorted())
+    const wrong = []
+    for (const [route = '', ...methods] of lines.map((line) => line.split(' ')))
+      for (const method of methods) {
+        const path = route.replace(/:\w+/g, '1')
+        const isOpen = isRouteOpenToTokens(method, route) && findRequiredTokenArea(deps.modules, method, path) !== null
+        if (!isOpen || (await findRoutePattern(deps, method, path)) !== route) wrong.push(`${method} ${route}`)
+      }
+    t.deepEqual(wrong, [])
+  },
+)
 
 once('an API client that follows every link never sees a docket, national ID or petitioner’s name', async (t) => {
   const deps = await seeded(t, exampleProvince)
@@ -181,7 +186,9 @@ once('an API client that follows every link never sees a docket, national ID or 
     ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('official').selectAll().execute()).map((row) => readableNationalId(keys, row)),
-    ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => decryptPetitionerIdentity(keys, row)?.name),
+    ...(await db.selectFrom('petitioner').selectAll().execute()).map(
+      (row) => decryptPetitionerIdentity(keys, row)?.name,
+    ),
   ]
   const secret = new RegExp(secrets.filter(Boolean).join('|'))
   t.regex((await (await signedInClient(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)

@@ -12,7 +12,8 @@ import {setCurrentDay} from '../../support/secrecy.ts'
 import {factorOffice} from '../../support/services/mfa.ts'
 import {createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
 
-const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) => (await get('/personnel/nothing')).status !== 401
+const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) =>
+  (await get('/personnel/nothing')).status !== 401
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
 
 test('requiring a second factor for a role permanently revokes the tokens of its holders who have no factor', async (t) => {

@@ -16,9 +16,9 @@ import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 import {setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
-import {generateTotpCode, factorOffice} from '../../support/services/mfa.ts'
+import {factorOffice, generateTotpCode} from '../../support/services/mfa.ts'
 import {setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
-import {createApiClient, apiClientWithToken, defaultTokenInput} from '../../support/services/tokens.ts'
+import {apiClientWithToken, createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
 const officials = '/personnel/officials'
@@ -125,7 +125,9 @@ test('a token is limited to its areas, its access level and its account’s curr
 
 test('no token can access accounts, tokens, signatures, dockets or encrypted data, however the path is spelt', async (t) => {
   const {deps, as} = await office(t)
-  const program = await createApiClient(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
+  const program = await createApiClient(
+    await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'),
+  )
   const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
     POST /sign-in, POST /report, GET /trail, GET /files/:id, GET /settings, GET /integrity/cases, GET /INTEGRITY/cases,
     POST /decisions/:id/signature, POST /audit/engagements/:id/papers/:id/Signature/, POST /agreements/:id/signature,

@@ -3,11 +3,11 @@ import fc from 'fast-check'
 import {
   type Ability,
   type Action,
+  approverOffices,
   can,
   type Deps,
   type Mandate,
   mandateKinds,
-  approverOffices,
   type Role,
   roles,
   type Subject,
@@ -41,7 +41,10 @@ async function filled(deps: Deps, units: string[], people: string[]) {
   const decisions = papers.map(
     ({by, ...paper}): DecisionTable => ({...decisionLike, ...paper, id: newId(), proposedBy: by}),
   )
-  const drawn = fc.sample(fc.record({office: fc.constantFrom(...approverOffices), signedBy: whoever}), {numRuns: 180, seed: 12})
+  const drawn = fc.sample(fc.record({office: fc.constantFrom(...approverOffices), signedBy: whoever}), {
+    numRuns: 180,
+    seed: 12,
+  })
   const steps = drawn.map(({office, signedBy}, at): DecisionStepTable => {
     const paper = decisions[at % decisions.length] ?? decisionLike
     return {...buildDecisionStep(paper, {office, kind: 'opinion', place: Math.floor(at / 60) + 1, round: 1}), signedBy}

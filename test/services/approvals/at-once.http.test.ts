@@ -1,6 +1,11 @@
 import test from 'ava'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 test('when two approvers decide concurrently, one succeeds, and the other sees who signed first and keeps their input', async (t) => {
   const office = await approvalOffice(t)
@@ -82,6 +87,10 @@ test('a request whose source record changed after submission cannot be approved,
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อมูลต้นเรื่องเปลี่ยนไปจากที่เสนอ/)
   t.deepEqual(office.bought.ended, [])
-  t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่'})).status, 303)
+  t.is(
+    (await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่'}))
+      .status,
+    303,
+  )
   t.like(office.bought.ended, [{state: 'returned'}])
 })

@@ -1,7 +1,12 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
-import {approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 const strangers: (Role | null)[] = [
   'administrator',
@@ -51,7 +56,11 @@ test('the audit unit can read its own approval request, and the deputy governor 
     t.regex((await who.client.get(paper)).text, /ความลับของผู้ตรวจสอบ/)
   t.is((await readApprovalPage(auditor, paper)).sign, null)
   t.is((await readApprovalPage(chief, paper)).subjectHref, made.location)
-  t.is((await readApprovalPage(deputy, paper)).subjectHref, null, 'the record itself is not open to him: no way that leads nowhere')
+  t.is(
+    (await readApprovalPage(deputy, paper)).subjectHref,
+    null,
+    'the record itself is not open to him: no way that leads nowhere',
+  )
 })
 
 test('the front office sees a request’s title and route, but neither its content nor its printout', async (t) => {

@@ -1,7 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {loadLastSignatureLines, type ApprovalOffice, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  type ApprovalOffice,
+  approvalOffice,
+  loadLastSignatureLines,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -14,7 +21,11 @@ test('a delegate approves within the delegation order, and signs with their own 
   t.is((await readApprovalPage(delegate, '/decisions')).total, 1)
   t.is((await readApprovalPage(delegate, paper)).sign.capacity, 'ท่านจะลงนามในฐานะ ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
   t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 303)
-  t.deepEqual(await loadLastSignatureLines(office, paper), ['(ปลัดจังหวัด)', 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  t.deepEqual(await loadLastSignatureLines(office, paper), [
+    '(ปลัดจังหวัด)',
+    'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน',
+    'ผู้ว่าราชการจังหวัดมุกดาหาร',
+  ])
   t.like(office.bought.ended, [{state: 'approved', office: 'governor'}])
   const print = await delegate.client.get(`${paper}/print`)
   t.regex(print.text, /ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน/)
@@ -61,7 +72,11 @@ async function cannotSign(t: ExecutionContext, office: ApprovalOffice, delegate:
   t.is((await readApprovalPage(delegate, '/decisions')).total, 0, why)
   t.is((await delegate.client.get(paper)).status, 404, why)
   t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
-  const penned = await postPaperSignature(office, front, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
+  const penned = await postPaperSignature(office, front, paper, {
+    outcome: 'approve',
+    signer: delegate,
+    signedOn: '15/1/2570',
+  })
   t.is(penned.status, 422, why)
   t.notRegex((await front.client.get(`${paper}/paper`)).text, new RegExp(delegate.accountId), why)
   t.deepEqual(office.bought.ended, [], why)

@@ -3,10 +3,16 @@ import {transact} from '#core'
 import {loadApprovalKinds, submitForApproval} from '#services/approvals'
 import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {planItemInput, setUpAuditPlanning, postAccepted} from '../../support/audit/audit-plans.ts'
+import {planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
-import {loadCurrentCaller, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  loadCurrentCaller,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 import {paperSignatureActions} from '../../support/services/pen.ts'
 import {requestIdFromPath, scan} from '../../support/services/pen-office.ts'
 
@@ -75,7 +81,10 @@ test('a colleague cannot resubmit an outdated request if its original submitter 
   await postAccepted(t, colleague, `${papers[0]}/update`)
   await mandate(author)
   t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้ปรับเอกสารให้ตรงกับข้อมูลล่าสุดด้วยตนเอง/)
-  t.is((await signRequestOnScreen(office, author, await postAccepted(t, author, `${papers[1]}/update`), approve)).status, 403)
+  t.is(
+    (await signRequestOnScreen(office, author, await postAccepted(t, author, `${papers[1]}/update`), approve)).status,
+    403,
+  )
 })
 
 test('a paper signature on an outdated request is valid, and the submitter has an amendment task until a later request is signed', async (t) => {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import type {Message} from '#lib'
-import {diffDocumentLines, type DocumentBlock, differencesNotice, findMissingLines} from '#services/approvals'
+import {type DocumentBlock, diffDocumentLines, differencesNotice, findMissingLines} from '#services/approvals'
 
 const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
 

@@ -4,7 +4,7 @@ import {parseSheet} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
-import {requestIdFromPath, paperSigningOffice, scan, extractErrorFields} from '../../support/services/pen-office.ts'
+import {extractErrorFields, paperSigningOffice, requestIdFromPath, scan} from '../../support/services/pen-office.ts'
 
 async function folder(t: ExecutionContext) {
   const office = await paperSigningOffice(t)

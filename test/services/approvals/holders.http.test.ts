@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Office} from '#core'
 import {listDocumentSigners} from '#services/approvals'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {paperSigningOffice, scan, extractErrorFields} from '../../support/services/pen-office.ts'
+import {extractErrorFields, paperSigningOffice, scan} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
@@ -15,7 +15,9 @@ test('only the governor, deputy governors, the Chief of the Provincial Office an
   await holder('ผู้น้อย', 'ผู้อำนวยการ', treasury, {positionLevel: 'ต้น'})
   await holder('กลุ่ม', 'หัวหน้ากลุ่มงานอำนวยการ', id('กลุ่มงานอำนวยการ'), {positionType: 'วิชาการ'})
   const names = async (office: Office, unitId = treasury) =>
-    (await listDocumentSigners(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(({lines}) => lines[0])
+    (await listDocumentSigners(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(
+      ({lines}) => lines[0],
+    )
   t.deepEqual(await names('governor'), ['(นายวิชัย ใจดี)'])
   t.deepEqual(await names('deputy-governor'), ['(นายรองหนึ่ง ใจดี)'])
   t.deepEqual(await names('head-of-office', home), ['(นายสมศรี ใจดี)'])
@@ -40,7 +42,11 @@ test('a request waits for an approver who has no account, and several paper sign
   const wrong = await office.record(paper, {...trip, signer: governorId, 'signedOn-4': '10/1/2570'})
   t.deepEqual(extractErrorFields(wrong), ['signedOn-4', 'signer'])
   const back = {outcome: 'return', returnTo: '0', words: 'แก้ไข', 'signedOn-4': '12/1/2570'}
-  t.deepEqual(extractErrorFields(await office.record(paper, {...trip, ...back})), ['signedOn-4'], 'it never came to him')
+  t.deepEqual(
+    extractErrorFields(await office.record(paper, {...trip, ...back})),
+    ['signedOn-4'],
+    'it never came to him',
+  )
   t.is((await office.record(paper, {...trip, 'signedOn-4': '12/1/2570'})).status, 303)
   t.like(office.bought.ended.at(-1), {state: 'approved', on: '2027-01-12'})
   t.deepEqual(office.bought.ended.at(-1)?.signature, ['(นายวิชัย ใจดี)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
@@ -67,7 +73,10 @@ test('an unregistered signer can be entered by name with a scan, but must not be
   const whole = {...typed, signerPost: 'ปลัดจังหวัดมุกดาหาร'}
   t.deepEqual(extractErrorFields(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
   t.is((await office.record(paper, whole, front)).status, 303)
-  t.deepEqual((await loadLastSignatureLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
+  t.deepEqual((await loadLastSignatureLines(office, paper)).slice(0, 2), [
+    '(นางมาลี มั่นคง)',
+    'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน',
+  ])
 })
 
 test('a manually entered signer is suggested again only to users who can see a request with that signature', async (t) => {

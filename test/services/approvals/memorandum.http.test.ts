@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact, translator} from '#core'
 import {wipeServiceData} from '#services/disposal'
-import {emblemRecord, activeEmblemCategory} from '#services/documents/emblem/emblem.store.ts'
+import {activeEmblemCategory, emblemRecord} from '#services/documents/emblem/emblem.store.ts'
 import {storeFile} from '#services/files'
 import {changeSettings} from '#services/settings'
 import {consoleCaller} from '../../support/console.ts'

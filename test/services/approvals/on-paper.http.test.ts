@@ -1,6 +1,12 @@
 import test from 'ava'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {loadLastSignatureLines, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  loadLastSignatureLines,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 const pdf = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf}
 

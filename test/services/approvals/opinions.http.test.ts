@@ -11,7 +11,11 @@ test('a deputy gives an opinion and then the governor decides, each seeing the r
   t.is((await readApprovalPage(governor, '/decisions')).total, 0)
   t.is((await readApprovalPage(governor, paper)).sign, null, 'it has not come to her yet')
   t.is((await signRequestOnScreen(office, governor, paper, {outcome: 'approve'})).status, 403)
-  t.is((await signRequestOnScreen(office, deputy, paper, {outcome: 'approve'})).status, 422, 'an opinion is not a decision')
+  t.is(
+    (await signRequestOnScreen(office, deputy, paper, {outcome: 'approve'})).status,
+    422,
+    'an opinion is not a decision',
+  )
   t.is((await signRequestOnScreen(office, deputy, paper, {outcome: 'agree', words: 'เห็นควรอนุมัติ'})).status, 303)
   t.is((await readApprovalPage(deputy, '/decisions')).total, 0)
   t.is((await readApprovalPage(governor, '/decisions')).total, 1)

@@ -1,5 +1,10 @@
 import test from 'ava'
-import {approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 test('a deputy cannot sign their own request, either as deputy or when acting for the governor', async (t) => {
   const office = await approvalOffice(t)

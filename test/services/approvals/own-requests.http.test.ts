@@ -3,7 +3,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
-import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
@@ -30,7 +30,11 @@ test('a pending approval request for an agreement passes to the next head of HR'
   const path = await office.drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const {version} = (await readApprovalPage(hr, `${path}/proposal`)).form
-  await passesToSuccessor(t, office, await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version: String(version)}))
+  await passesToSuccessor(
+    t,
+    office,
+    await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version: String(version)}),
+  )
 })
 
 test('a pending request for a rule exception passes to the next person responsible for those records', async (t) => {
@@ -42,7 +46,11 @@ test('a pending request for a rule exception passes to the next person responsib
   const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', subjectId)
   const result = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
   const grounds = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
-  await passesToSuccessor(t, office, await postExpectingRedirect(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
+  await passesToSuccessor(
+    t,
+    office,
+    await postExpectingRedirect(t, hr.client, `/compliance/results/${result.id}/exception`, grounds),
+  )
 })
 
 test('a request that an official submitted for their own agreement passes to HR only after the official leaves service', async (t) => {
@@ -55,6 +63,10 @@ test('a request that an official submitted for their own agreement passes to HR 
   await deps.db.updateTable('agreement').set({officialId}).execute()
   const isListed = async () => (await hr.client.get('/decisions/proposed')).text.includes(paper)
   t.false(await isListed())
-  await postOfficialCorrection(hr.client, officialId, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})
+  await postOfficialCorrection(hr.client, officialId, {
+    status: 'พ้นจากราชการ',
+    statusManner: 'change',
+    statusSince: '15/1/2570',
+  })
   t.true(await isListed())
 })

@@ -1,7 +1,13 @@
 import test from 'ava'
 import {setToday} from '../../duties/scenarios.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {planItemInput, setUpAuditPlanning, readPageJson, postAccepted, returnInput} from '../../support/audit/audit-plans.ts'
+import {
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  returnInput,
+  setUpAuditPlanning,
+} from '../../support/audit/audit-plans.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
 import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
 
@@ -21,7 +27,10 @@ test('a request uses the entered submission date, unless that is in the future o
   await office.deps.db.updateTable('decision').set({proposedAt: '2027-01-15T03:00:00.000Z'}).execute()
   t.regex((await readPageJson(chief, request)).lead, /เมื่อ 5 มกราคม พ.ศ. 2570 \(บันทึกเข้าระบบเมื่อ 15 มกราคม พ.ศ. 2570/)
   t.like((await readPageJson(auditor, '/recorded-later')).items, [{doneOn: '2027-01-05', recordedOn: '2027-01-15'}])
-  t.is((await postPaperSignature(office, chief, request, {...returnInput, signer: governor, signedOn: '8/1/2570'})).status, 303)
+  t.is(
+    (await postPaperSignature(office, chief, request, {...returnInput, signer: governor, signedOn: '8/1/2570'})).status,
+    303,
+  )
   t.deepEqual(await refusedFields(chief, form, {proposedOn: '7/1/2570'}), ['proposedOn'])
   await postAccepted(t, chief, form, {proposedOn: '8/1/2570'})
 })

@@ -11,7 +11,11 @@ test('returning a request to its submitter with a reason closes it and gives the
   const paper = await office.proposed()
   const bare = await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', words: 'แก้วันที่'})
   t.is(bare.status, 422, 'to whom must be said')
-  t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'แก้วันที่'})).status, 303)
+  t.is(
+    (await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'แก้วันที่'}))
+      .status,
+    303,
+  )
   t.like(office.bought.ended, [{state: 'returned', office: null, words: 'แก้วันที่'}])
   t.is((await readApprovalPage(office.clerk, paper)).badge.label, 'ส่งกลับแก้ไข')
   const tiles = await readApprovalPage(office.clerk, '/')
@@ -33,7 +37,11 @@ test('a request returned to the deputy starts a new round with the deputy and th
     page.sign.form.fields.returnTo.options.map(({value}: {value: string}) => value),
     ['0', '1', '2', '3'],
   )
-  const back = await signRequestOnScreen(office, governor, paper, {outcome: 'return', returnTo: '3', words: 'ขอความเห็นเรื่องราคา'})
+  const back = await signRequestOnScreen(office, governor, paper, {
+    outcome: 'return',
+    returnTo: '3',
+    words: 'ขอความเห็นเรื่องราคา',
+  })
   t.is(back.status, 303)
   t.is((await readApprovalPage(head, '/decisions')).total, 0, 'who stands before the deputy is not asked again')
   t.is((await readApprovalPage(deputy, '/decisions')).total, 1)
@@ -57,7 +65,11 @@ test('a request cannot be returned to a later step, the current step or an inval
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   for (const returnTo of ['1', '2', '-1', 'x', '0.5', ''])
-    t.is((await signRequestOnScreen(office, deputy, paper, {outcome: 'return', returnTo, words: 'แก้ไข'})).status, 422, returnTo)
+    t.is(
+      (await signRequestOnScreen(office, deputy, paper, {outcome: 'return', returnTo, words: 'แก้ไข'})).status,
+      422,
+      returnTo,
+    )
 })
 
 test('returning a request to a step that no longer has a signer is rejected with an explanation', async (t) => {
@@ -66,7 +78,11 @@ test('returning a request to a step that no longer has a signer is rejected with
   const paper = await office.proposed({route: 'deputy'})
   await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   await office.deps.db.deleteFrom('roleGrant').where('accountId', '=', deputy.accountId).execute()
-  const answer = await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '1', words: 'ทบทวน'})
+  const answer = await signRequestOnScreen(office, office.governor, paper, {
+    outcome: 'return',
+    returnTo: '1',
+    words: 'ทบทวน',
+  })
   t.is(answer.status, 422)
   t.regex(answer.text, /ไม่มีผู้ใดในตำแหน่งดังกล่าวที่ลงนามได้/)
   t.is((await readApprovalPage(office.governor, '/decisions')).total, 1, 'nothing happened')

@@ -1,9 +1,16 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {modules} from '#app/modules.ts'
-import {type Caller, type Deps, approverOffices, type Tx, transact} from '#core'
+import {approverOffices, type Caller, type Deps, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
-import {type DecisionTable, submitForApproval, type RouteTemplate, recordCurrentStepFromPaper, signApprovalRequest, listDecisionSteps} from '#services/approvals'
+import {
+  type DecisionTable,
+  listDecisionSteps,
+  type RouteTemplate,
+  recordCurrentStepFromPaper,
+  signApprovalRequest,
+  submitForApproval,
+} from '#services/approvals'
 import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {currentRound} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'

@@ -123,7 +123,8 @@ test('the list of signed requests is sorted by signing time, latest first', asyn
   const first = await office.proposed()
   const second = await office.proposed()
   const third = await office.proposed()
-  for (const paper of [second, third, first]) await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
+  for (const paper of [second, third, first])
+    await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   t.deepEqual(
     (await readApprovalPage(office.governor, '/decisions/signed')).items.map(({id}: Item) => id),
     [first, third, second].map(idOf),
@@ -134,7 +135,8 @@ test('paging through the list of signed requests returns each request exactly on
   const office = await approvalOffice(t)
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
-  for (const paper of papers.toReversed()) await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
+  for (const paper of papers.toReversed())
+    await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   const one = await readApprovalPage(office.governor, '/decisions/signed')
   const two = await readApprovalPage(office.governor, one.next)
   t.deepEqual(

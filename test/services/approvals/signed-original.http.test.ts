@@ -3,7 +3,7 @@ import type {Staff} from '../../support/audit/audit-office.ts'
 import {approvedOnPaper, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
-import {paperSigningOffice, extractErrorFields} from '../../support/services/pen-office.ts'
+import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/88'
@@ -21,9 +21,10 @@ test('one form takes number, date, scan and the signer’s changes, and the arch
   const {deps, chief, staff, charter, print, record, approved, scanFor} = await draftedCharter(t)
   const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.regex((await chief.client.get(`${request}/paper`)).text, /name="letter".*name="scan".*name="signerChanges"/s)
-  t.deepEqual(extractErrorFields(await record(request, {...approved, letter, outcome: 'reject', words: 'ไม่ครบ'}, chief)), [
-    'letter',
-  ])
+  t.deepEqual(
+    extractErrorFields(await record(request, {...approved, letter, outcome: 'reject', words: 'ไม่ครบ'}, chief)),
+    ['letter'],
+  )
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
   for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))
   t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {accountById} from '#services/accounts'
-import {loadUnitHeadAuthority, findOfficeHolderName} from '#services/approvals'
+import {findOfficeHolderName, loadUnitHeadAuthority} from '#services/approvals'
 import {identifySigner} from '#services/from-paper'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {loadLastSignatureLines, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {paperSigningOffice, extractErrorFields} from '../../support/services/pen-office.ts'
+import {extractErrorFields, paperSigningOffice} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 for (const foundBy of ['post', 'role'])
@@ -66,7 +66,10 @@ test('a renamed official signs with the new name, and earlier signatures keep th
   await record(recordedLate, {signer: governor.accountId, outcome: 'approve', signedOn: '14/1/2570'})
   const after = await waiting()
   await signRequestOnScreen(office, governor, after, {outcome: 'approve'})
-  const names = await Array.fromAsync([before, recordedLate, after], async (each) => (await loadLastSignatureLines(office, each))[0])
+  const names = await Array.fromAsync(
+    [before, recordedLate, after],
+    async (each) => (await loadLastSignatureLines(office, each))[0],
+  )
   t.deepEqual(names, ['(นายวิชัย ใจดี)', '(นายวิชัย ใจดี)', '(นายวิชัย รักไทย)'])
 })
 

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Database, type Deps, transact, translator} from '#core'
 import {findAccountActor} from '#services/accounts'
-import {loadApprovalKinds, submitForApproval, listDecisionSteps} from '#services/approvals'
-import {loadApprovalKind, currentStep, listStepOutcomes} from '#services/approvals/decision.ts'
-import {listEligibleSigners} from '#services/approvals/holders.ts'
+import {listDecisionSteps, loadApprovalKinds, submitForApproval} from '#services/approvals'
+import {currentStep, listStepOutcomes, loadApprovalKind} from '#services/approvals/decision.ts'
+import {listEligibleSigners} from '#services/approvals/paper-signers.ts'
 import {runJobs} from '#services/jobs'
 import {formatDay} from '#thai'
 import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {submitWithScan, scan, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {auditUnitWithDraftPlan, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {giveOrdersInput, postAccepted} from '../../support/audit/audit-plans.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {clientForAccountId} from '../../support/people.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {extractFieldError, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
@@ -83,7 +83,11 @@ const offices: Record<string, Office> = {
     const office = await setUpFindingResponses(t)
     const id = await office.issued()
     await office.answers(id)
-    await postAccepted(t, office.auditor, `${office.report}/orders`, {agencyId: office.agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+    await postAccepted(t, office.auditor, `${office.report}/orders`, {
+      agencyId: office.agency,
+      what: 'ให้เรียกเงินคืน',
+      byWhen: '',
+    })
     await postAccepted(t, office.governor, `${await office.sendsUp()}/signature`, giveOrdersInput)
     await postAccepted(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
     return office.deps
@@ -159,17 +163,20 @@ for (const [matter, office] of Object.entries(offices))
       const signature = {outcome: listStepOutcomes(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
       const record = (who: Record<string, string>) =>
         submitWithScan(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
-      const refusal = async (signerName: string) => extractFieldError(await record({signer: 'typed', signerName}), 'signerName')
+      const refusal = async (signerName: string) =>
+        extractFieldError(await record({signer: 'typed', signerName}), 'signerName')
       if (step === steps.at(-1)) {
         t.is(await refusal(actor.name), thai('decision.problem.ownName'))
         if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
         t.regex(await refusal('นายเสมียน จดดี'), /อำนาจ/)
-        for (const signer of [proposedBy ?? '', powerless]) t.not(extractFieldError(await record({signer}), 'signer'), '')
+        for (const signer of [proposedBy ?? '', powerless])
+          t.not(extractFieldError(await record({signer}), 'signer'), '')
       }
       const [holder] = await listEligibleSigners(deps, db, step, clock.today())
       const answer = await record({signer: holder?.id ?? ''})
       t.is(answer.status, 303, extractErrorText(answer.text))
-      if (isAwaitingVerification(answer)) await confirmAsSecondPerson(await clientForAccountId(deps, nobody, governor.accountId), answer)
+      if (isAwaitingVerification(answer))
+        await confirmAsSecondPerson(await clientForAccountId(deps, nobody, governor.accountId), answer)
     }
     t.like((await listDecisionSteps(db, id)).at(-1), {state: 'done', onPaper: 1})
   })

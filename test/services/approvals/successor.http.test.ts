@@ -5,7 +5,7 @@ import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {requestIdFromPath, paperSigningOffice, scan} from '../../support/services/pen-office.ts'
+import {paperSigningOffice, requestIdFromPath, scan} from '../../support/services/pen-office.ts'
 
 const pay = /31,230/
 

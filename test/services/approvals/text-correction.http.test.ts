@@ -3,12 +3,22 @@ import {verifyTrail} from '#services/seals'
 import type {FormModel} from '#web'
 import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, submitWithScan, readPaperActs, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
-import {planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
-import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
+import {
+  approvedOnPaper,
+  auditUnitWithDraftPlan,
+  readPaperActs,
+  submitWithScan,
+} from '../../support/audit/audit-paper.ts'
+import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {
+  agreementIndicatorInputs,
+  agreementOffice,
+  postExpectingRedirect,
+  readAgreementPage,
+} from '../../support/performance/agreements.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
@@ -25,7 +35,10 @@ const correct = async (who: Staff, record: string, address: RegExp, typed: Typed
   submit(who, await partOf(who, record, address), {correctionReason, ...typed})
 
 async function submit(who: Staff, path: string, typed: Typed = {}) {
-  const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await readPageJson(who, path)
+  const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await readPageJson(
+    who,
+    path,
+  )
   const values = [...form.list, ...hidden].map(({name, kind, value, options}) => [
     name,
     kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
@@ -99,7 +112,11 @@ test('a plan version signed in Mukda cannot be corrected, even if the previous v
 
 test('a long-term plan approved on paper can be corrected until an annual plan cites it', async (t) => {
   const {chief, agency, staff, record} = await auditUnitWithDraftPlan(t)
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {fromYear: '2569', toYear: '2573', strategy: 'เดิม'})
+  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+    fromYear: '2569',
+    toYear: '2573',
+    strategy: 'เดิม',
+  })
   const audit = {what: 'การเงิน', agencyId: agency, kind: 'financial', years: '2570'}
   await postAccepted(t, chief, `${plan}/items`, audit)
   await record(`${plan}/from-paper`, approvedOnPaper)
@@ -123,7 +140,10 @@ async function agreementFromPaper(t: ExecutionContext) {
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const record = () => submitWithScan(hr.client, `${path}/from-paper`, signature)
   await record()
-  await postExpectingRedirect(t, hr.client, `${(await readAgreementPage(hr, path)).indicators[0].href}/results/6`, {value: '85', version: '0'})
+  await postExpectingRedirect(t, hr.client, `${(await readAgreementPage(hr, path)).indicators[0].href}/results/6`, {
+    value: '85',
+    version: '0',
+  })
   return {...office, path, record, score: async () => (await readAgreementPage(hr, `${path}/reports/6`)).items[0].score}
 }
 
@@ -146,7 +166,9 @@ test('correcting an agreement that was signed on paper recalculates its score', 
 })
 
 const factsOf = async (who: Staff, {location}: TestResponse): Promise<string> =>
-  (await readPageJson(who, location ?? '')).claims[0].facts.map(({label, value}: Typed) => `${label} ${value}`).join('\n')
+  (await readPageJson(who, location ?? '')).claims[0].facts
+    .map(({label, value}: Typed) => `${label} ${value}`)
+    .join('\n')
 
 test('the person who verifies a correction also sees changed fields that the document does not print', async (t) => {
   const {head, governor, path} = await agreementFromPaper(t)
@@ -237,10 +259,14 @@ test('an agreement signed on paper can still be corrected or withdrawn after an 
   await refused()
   await accepted(`indicators/${rows[0].id}`, {target1: '50'})
   const request = (await submit(hr, `${path}/proposal`)).location ?? ''
-  t.is((await signRequestOnScreen(office, head, request, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})).status, 303)
+  t.is(
+    (await signRequestOnScreen(office, head, request, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})).status,
+    303,
+  )
   const {version} = (await readPageJson(hr, `${path}/terms`)).form
   await postExpectingRedirect(t, hr.client, `${path}/change/withdrawal`, {version: String(version)})
-  for (const {href} of rows.slice(1)) await postExpectingRedirect(t, hr.client, `${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
+  for (const {href} of rows.slice(1))
+    await postExpectingRedirect(t, hr.client, `${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
   await accepted('reports/6/edit', {achievements: 'เบิกจ่ายตามแผน'})
   await postExpectingRedirect(t, hr.client, `${path}/reports/6/sending`, {version: '2'})
   await refused()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {type DocumentBlock, decisionPath, labelledBlocks, linesToBlocks, listDecisionSteps} from '#services/approvals'
-import {currentStep, listStepOutcomes, hasEquivalentText} from '#services/approvals/decision.ts'
-import {listAuthorisedSigners} from '#services/approvals/entitled.ts'
+import {currentStep, hasEquivalentText, listStepOutcomes} from '#services/approvals/decision.ts'
+import {listAuthorisedSigners} from '#services/approvals/signing-authority.ts'
 import {serve} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
@@ -25,25 +25,34 @@ for (const format of earlyFormats)
         const {accountName} = await account.select('accountName').executeTakeFirstOrThrow()
         const signer = await signedInClient(deps, nobody, accountName)
         const {action, form} = (await signer.getJson(decisionPath(id))).json().sign
-        const answer = await signer.postJson(action, {...prefilledValues(form), outcome: listStepOutcomes(step.kind)[0]})
+        const answer = await signer.postJson(action, {
+          ...prefilledValues(form),
+          outcome: listStepOutcomes(step.kind)[0],
+        })
         t.is(answer.status, 200, `${matter}: ${answer.text}`)
         step = currentStep(await listDecisionSteps(db, id))
       }
     }
   })
 
-quick(test)('a document counts as unchanged if a space before a word is removed, but not if words or figures differ', (t) => {
-  const paper = (opening: string) => ({title: 'คำสั่ง', amount: null, document: {opening, blocks: [], closing: ''}})
-  const proposed = paper('นิติกร ชำนาญการ เลขที่ 1 57')
-  t.true(hasEquivalentText(proposed, paper('นิติกรชำนาญการ เลขที่ 1 57')))
-  t.false(hasEquivalentText(proposed, paper('นิติกร ชำนาญการพิเศษ เลขที่ 1 57')))
-  t.false(hasEquivalentText(proposed, paper('นิติกร ชำนาญการ เลขที่ 157')))
-  t.false(hasEquivalentText(proposed, {...proposed, amount: 100}))
-})
+quick(test)(
+  'a document counts as unchanged if a space before a word is removed, but not if words or figures differ',
+  (t) => {
+    const paper = (opening: string) => ({title: 'คำสั่ง', amount: null, document: {opening, blocks: [], closing: ''}})
+    const proposed = paper('นิติกร ชำนาญการ เลขที่ 1 57')
+    t.true(hasEquivalentText(proposed, paper('นิติกรชำนาญการ เลขที่ 1 57')))
+    t.false(hasEquivalentText(proposed, paper('นิติกร ชำนาญการพิเศษ เลขที่ 1 57')))
+    t.false(hasEquivalentText(proposed, paper('นิติกร ชำนาญการ เลขที่ 157')))
+    t.false(hasEquivalentText(proposed, {...proposed, amount: 100}))
+  },
+)
 
-quick(test)('a document submitted as plain lines counts as unchanged when it is formatted with labels and lists', (t) => {
-  const paper = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
-  const proposed = paper(linesToBlocks('เดิม 1.ขาด 5\n2. เกิน'))
-  t.true(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n2. เกิน'))))
-  t.false(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n3. เกิน'))))
-})
+quick(test)(
+  'a document submitted as plain lines counts as unchanged when it is formatted with labels and lists',
+  (t) => {
+    const paper = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
+    const proposed = paper(linesToBlocks('เดิม 1.ขาด 5\n2. เกิน'))
+    t.true(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n2. เกิน'))))
+    t.false(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n3. เกิน'))))
+  },
+)

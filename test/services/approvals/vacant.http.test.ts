@@ -1,7 +1,12 @@
 import test from 'ava'
 import {Refusal} from '#lib'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {type ApprovalOffice, approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  type ApprovalOffice,
+  approvalOffice,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 const leaves = ({deps}: ApprovalOffice, {accountId}: Staff) =>
   deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()

@@ -12,7 +12,7 @@ import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {salaryDeductionInput, decidingOffice} from '../../support/services/decided.ts'
+import {decidingOffice, salaryDeductionInput} from '../../support/services/disciplinary-decisions.ts'
 import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -146,7 +146,10 @@ test('the request to amend a finding names the finding and its engagement as its
   const id = await audit.issued()
   await audit.answers(id)
   await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, takeNoteInput)
-  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
+    route: 'governor',
+    note: '',
+  })
   const {matter, subjectId} = await deps.db
     .selectFrom('decision')
     .selectAll()

@@ -6,7 +6,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase} from '#core'
 import {fixedDateClock, readText} from '#lib'
 import {backUpBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
@@ -62,17 +62,20 @@ onBoth(test)('old backups are deleted except the first of each month, also after
   t.deepEqual(namesIn(deps.config.backupDir), [...remaining.map(fileName), 'notes.txt'])
 })
 
-onceOf(test)('a restored installation neither overwrites nor deletes backups that are newer than the restored backup', async (t) => {
-  const {deps, folder} = await office(t)
-  await backUpOn(deps, ...january(1, 2))
-  const before = contentsIn(folder)
-  const db = openDatabase(`sqlite:${join(tempFolder(t), 'restored.db')}`)
-  t.teardown(() => db.destroy())
-  await restoreBackup(db, deps.keys, join(folder, fileName('2027-01-01')))
-  await backUpOn({...deps, db}, ...january(2, 10))
-  t.like(contentsIn(folder), before)
-  t.deepEqual(namesIn(folder).slice(2), ['mukda-2027-01-02_02.backup', ...january(4, 10).map(fileName)])
-})
+onceOf(test)(
+  'a restored installation neither overwrites nor deletes backups that are newer than the restored backup',
+  async (t) => {
+    const {deps, folder} = await office(t)
+    await backUpOn(deps, ...january(1, 2))
+    const before = contentsIn(folder)
+    const db = openDatabase(`sqlite:${join(tempFolder(t), 'restored.db')}`)
+    t.teardown(() => db.destroy())
+    await restoreBackup(db, deps.keys, join(folder, fileName('2027-01-01')))
+    await backUpOn({...deps, db}, ...january(2, 10))
+    t.like(contentsIn(folder), before)
+    t.deepEqual(namesIn(folder).slice(2), ['mukda-2027-01-02_02.backup', ...january(4, 10).map(fileName)])
+  },
+)
 
 for (const key of ['the old', 'a new'])
   onceOf(test)(`an empty installation with ${key} key file deletes only its own backups`, async (t) => {
@@ -95,24 +98,27 @@ test('a pre-upgrade backup does not overwrite a backup that was made with anothe
 
 const withRsync = findInstalledProgram('rsync') && !isWindows ? onceOf(test) : test.serial.skip
 
-withRsync('the backup guide’s rsync command copies new and changed backups, keeps earlier copies and omits the key', async (t) => {
-  const {deps, folder} = await office(t)
-  const destination = tempFolder(t)
-  const [command = ''] = /rsync -.*/.exec(readText('docs/operating/backup.md')) ?? []
-  t.true(readText('docs/th/backup.md').includes(command))
-  const copy = () => execSync(command.replace('/mnt/backup/mukda', folder).replace('USER@HOST:mukda', destination))
-  await backUpOn(deps, '2027-01-01', '2027-01-02')
-  copy()
-  await backUpOn(deps, '2027-01-02')
-  const before = contentsIn(folder)
-  const reused = fileName('2027-01-02')
-  rmSync(join(folder, fileName('2027-01-01')))
-  writeFileSync(join(folder, reused), 'other content')
-  const expected = {...before, ...contentsIn(folder)}
-  writeFileSync(join(folder, 'secret'), 'the key')
-  copy()
-  const replaced = join(destination, namesIn(destination).at(-1) ?? '')
-  t.deepEqual(contentsIn(replaced), {[reused]: before[reused]})
-  rmSync(replaced, {recursive: true})
-  t.deepEqual(contentsIn(destination), expected)
-})
+withRsync(
+  'the backup guide’s rsync command copies new and changed backups, keeps earlier copies and omits the key',
+  async (t) => {
+    const {deps, folder} = await office(t)
+    const destination = tempFolder(t)
+    const [command = ''] = /rsync -.*/.exec(readText('docs/operating/backup.md')) ?? []
+    t.true(readText('docs/th/backup.md').includes(command))
+    const copy = () => execSync(command.replace('/mnt/backup/mukda', folder).replace('USER@HOST:mukda', destination))
+    await backUpOn(deps, '2027-01-01', '2027-01-02')
+    copy()
+    await backUpOn(deps, '2027-01-02')
+    const before = contentsIn(folder)
+    const reused = fileName('2027-01-02')
+    rmSync(join(folder, fileName('2027-01-01')))
+    writeFileSync(join(folder, reused), 'other content')
+    const expected = {...before, ...contentsIn(folder)}
+    writeFileSync(join(folder, 'secret'), 'the key')
+    copy()
+    const replaced = join(destination, namesIn(destination).at(-1) ?? '')
+    t.deepEqual(contentsIn(replaced), {[reused]: before[reused]})
+    rmSync(replaced, {recursive: true})
+    t.deepEqual(contentsIn(destination), expected)
+  },
+)

@@ -7,7 +7,7 @@ import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, ForeignBackup, DatabaseNotEmptyError} from '#services/backup/command.ts'
+import {DamagedBackup, DatabaseNotEmptyError, ForeignBackup} from '#services/backup/command.ts'
 import type {BackupProgress} from '#services/backup/progress.ts'
 import {storeFile} from '#services/files'
 import {testDeps} from '../../support/app.ts'
@@ -60,7 +60,13 @@ onBoth(test)('a backup restored into another database engine and back preserves 
   const deps = await seeded(t, seedProvince)
   const {db, keys, clock} = deps
   await transact(deps, await consoleCaller(deps), (tx) =>
-    storeFile(tx, {name: 'scan.pdf', bytes: sampleFileBytes.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
+    storeFile(tx, {
+      name: 'scan.pdf',
+      bytes: sampleFileBytes.pdf,
+      subject: 'Official',
+      subjectId: newId(),
+      sealWith: keys,
+    }),
   )
   const folder = tempFolder(t)
   const before = await contentOf(db)
@@ -153,20 +159,29 @@ test('backup and restore report each step, with progress that rises from start t
   checkSteps(['verifying', 'creatingTables', 'restoring'])
 })
 
-onceOf(test)('restoring a damaged backup, or a backup made with another key, fails before anything is written', async (t) => {
-  const deps = await testDeps(t)
-  const folder = tempFolder(t)
-  const {file} = await makeBackup(deps, join(folder, 'whole.backup'))
-  const whole = readFileSync(file)
-  const db = opened(t, await emptyDatabaseUrl())
-  const damaged = join(folder, 'damaged.backup')
-  const changed = Buffer.from(whole)
-  changed[whole.length - 40] = (changed[whole.length - 40] ?? 0) ^ 1
-  for (const bytes of [changed, whole.subarray(0, -60), whole.subarray(0, 20), Buffer.from('text'), Buffer.alloc(0)]) {
-    writeFileSync(damaged, bytes)
-    await t.throwsAsync(restoreBackup(db, deps.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
-  }
-  const others = {...deps.keys, index: Buffer.alloc(32, 9)}
-  await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
-  t.deepEqual(await readSchemaLines(db), [])
-})
+onceOf(test)(
+  'restoring a damaged backup, or a backup made with another key, fails before anything is written',
+  async (t) => {
+    const deps = await testDeps(t)
+    const folder = tempFolder(t)
+    const {file} = await makeBackup(deps, join(folder, 'whole.backup'))
+    const whole = readFileSync(file)
+    const db = opened(t, await emptyDatabaseUrl())
+    const damaged = join(folder, 'damaged.backup')
+    const changed = Buffer.from(whole)
+    changed[whole.length - 40] = (changed[whole.length - 40] ?? 0) ^ 1
+    for (const bytes of [
+      changed,
+      whole.subarray(0, -60),
+      whole.subarray(0, 20),
+      Buffer.from('text'),
+      Buffer.alloc(0),
+    ]) {
+      writeFileSync(damaged, bytes)
+      await t.throwsAsync(restoreBackup(db, deps.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
+    }
+    const others = {...deps.keys, index: Buffer.alloc(32, 9)}
+    await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
+    t.deepEqual(await readSchemaLines(db), [])
+  },
+)

@@ -9,7 +9,7 @@ import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {singleNodeClusterOptions, privateServer} from '../../support/servers/mariadb.ts'
+import {privateServer, singleNodeClusterOptions} from '../../support/servers/mariadb.ts'
 
 const test = findInstalledProgram('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
 

@@ -105,27 +105,30 @@ test('after a restore fails halfway, initial setup is still available', async (t
   t.is((await client.get('/setup')).status, 200)
 })
 
-onServer(test)('if the database user may not drop tables, the restore says who can help and initial setup remains available', async (t) => {
-  const {deps, file} = await newBeside(t)
-  const address = new URL(process.env.TEST_DATABASE_SERVER ?? '')
-  const {rows} = await sql<{name: string}>`select database() as name`.execute(deps.db)
-  address.username = 'writer'
-  address.pathname = rows[0]?.name ?? ''
-  const socket = process.env.TEST_DATABASE_SOCKET
-  if (socket) address.searchParams.set('socketPath', socket)
-  await sql`create user if not exists writer`.execute(deps.db)
-  await sql.raw(`grant select, insert, update, delete on ${rows[0]?.name}.* to writer`).execute(deps.db)
-  const db = openDatabase(address.href)
-  t.teardown(() => db.destroy())
-  const client = await serve(t, {...deps, db})
-  const answer = await client.post('/setup/restore', {code: (await firstRunCode(deps)) ?? '', file})
-  t.is(answer.status, 409)
-  t.regex(answer.text, /ไม่มีสิทธิ์แก้ไขโครงสร้างตาราง/)
-  const checks = () => sql<{on: number}>`select @@foreign_key_checks as \`on\``.execute(db)
-  const connections = await Promise.all(Array.from({length: 10}, checks))
-  t.true(
-    connections.every(({rows: [row]}) => row?.on === 1),
-    'references are looked at again',
-  )
-  t.is((await client.get('/setup')).status, 200)
-})
+onServer(test)(
+  'if the database user may not drop tables, the restore says who can help and initial setup remains available',
+  async (t) => {
+    const {deps, file} = await newBeside(t)
+    const address = new URL(process.env.TEST_DATABASE_SERVER ?? '')
+    const {rows} = await sql<{name: string}>`select database() as name`.execute(deps.db)
+    address.username = 'writer'
+    address.pathname = rows[0]?.name ?? ''
+    const socket = process.env.TEST_DATABASE_SOCKET
+    if (socket) address.searchParams.set('socketPath', socket)
+    await sql`create user if not exists writer`.execute(deps.db)
+    await sql.raw(`grant select, insert, update, delete on ${rows[0]?.name}.* to writer`).execute(deps.db)
+    const db = openDatabase(address.href)
+    t.teardown(() => db.destroy())
+    const client = await serve(t, {...deps, db})
+    const answer = await client.post('/setup/restore', {code: (await firstRunCode(deps)) ?? '', file})
+    t.is(answer.status, 409)
+    t.regex(answer.text, /ไม่มีสิทธิ์แก้ไขโครงสร้างตาราง/)
+    const checks = () => sql<{on: number}>`select @@foreign_key_checks as \`on\``.execute(db)
+    const connections = await Promise.all(Array.from({length: 10}, checks))
+    t.true(
+      connections.every(({rows: [row]}) => row?.on === 1),
+      'references are looked at again',
+    )
+    t.is((await client.get('/setup')).status, 200)
+  },
+)

@@ -2,12 +2,12 @@ import test from 'ava'
 import fc from 'fast-check'
 import {translator} from '#core'
 import {orderMatter} from '#modules/personnel/order/order.ts'
-import {literalMessage, type BriefingContribution} from '#services/briefing'
+import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {insertTestCommittee} from '../../support/committee/committees.ts'
-import {committeeWithMembers, seatTestMember, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, postAcceptedForm, seatTestMember} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
@@ -29,19 +29,22 @@ const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingCo
   })),
 })
 
-onceOf(test)('every briefing item is either shown or included in the overflow count, and each non-empty section shows at least one item', (t) => {
-  const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
-  const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
-    fitBriefingToPage(
-      briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
-      translator('en'),
-    ).every(({items, rest}, at) => {
-      const {length = 0} = all[at] ?? []
-      return items.length + Number(/\d+/.exec(rest ?? '') ?? 0) === length && items.length >= Math.min(length, 1)
-    }),
-  )
-  t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
-})
+onceOf(test)(
+  'every briefing item is either shown or included in the overflow count, and each non-empty section shows at least one item',
+  (t) => {
+    const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
+    const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
+      fitBriefingToPage(
+        briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
+        translator('en'),
+      ).every(({items, rest}, at) => {
+        const {length = 0} = all[at] ?? []
+        return items.length + Number(/\d+/.exec(rest ?? '') ?? 0) === length && items.length >= Math.min(length, 1)
+      }),
+    )
+    t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
+  },
+)
 
 const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
@@ -115,7 +118,8 @@ test('the briefing lists the meetings to which the governor is invited this week
         startsAt,
         place: 'ห้อง',
       })
-      if (called) await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
+      if (called)
+        await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
       return meeting
     }
   }

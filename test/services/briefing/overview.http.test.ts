@@ -1,7 +1,12 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import type {OverviewCard} from '#services/briefing'
-import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from '../../modules/compliance/support.ts'
+import {
+  changeOfficial,
+  depsWithToday,
+  insertCompliantOfficial,
+  insertProvinceOrAgency,
+} from '../../modules/compliance/support.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'

@@ -7,14 +7,14 @@ import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
 import {buildIcsInvitation, defaultDeadlineLabel} from '#services/calendar'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, submitLinkedForm} from '../../support/audit/engagement-walk.ts'
 import {scheduleSlotInput} from '../../support/audit/schedule.ts'
-import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {listTablesWithColumns} from '../../support/formats/tables.ts'
 import {person} from '../../support/people.ts'
 import {takeOverAccount} from '../../support/secrecy.ts'
-import {parseCalendarEntries, createCalendarLink, fetchCalendarFeed} from '../../support/services/calendars.ts'
+import {createCalendarLink, fetchCalendarFeed, parseCalendarEntries} from '../../support/services/calendars.ts'
 import {taskSourceForAllUsers} from '../../support/tasks.ts'
 
 const page = '/account/calendar'
@@ -50,7 +50,11 @@ test('closing an account revokes its calendar feed, and reopening the account do
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await createCalendarLink(own)
-  await postAcceptedForm(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570', version: '1'})
+  await postAcceptedForm(t, admin, `/accounts/${accountId}/closure`, {
+    reason: 'ย้าย',
+    orderNumber: '1/2570',
+    version: '1',
+  })
   t.is((await nobody.get(path)).status, 404)
   await postAcceptedForm(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
   t.is((await nobody.get(path)).status, 404)
@@ -91,7 +95,10 @@ test('a rescheduled deadline keeps its calendar entry with a higher sequence num
   const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
   const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
   const leftOut = [{secret: true}, {unlisted: true}, {hasCalendarEntry: true}, {dueOn: null}]
-  const tasks = taskSourceForAllUsers(async () => [task, ...leftOut.map((more) => ({...task, href: '/other', ...more}))])
+  const tasks = taskSourceForAllUsers(async () => [
+    task,
+    ...leftOut.map((more) => ({...task, href: '/other', ...more})),
+  ])
   const more: Module[] = [
     {name: 'open', tasks, calendar: {deadline: defaultDeadlineLabel}},
     {name: 'silent', tasks},
@@ -113,7 +120,8 @@ async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const member = members[0]?.client ?? secretary
   const path = await createCalendarLink(member)
-  const call = () => postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 12', sentOn: '5/1/2570', version: '1'})
+  const call = () =>
+    postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 12', sentOn: '5/1/2570', version: '1'})
   return {...office, meeting, call, his: () => fetchCalendarFeed(t, member, path)}
 }
 
@@ -128,7 +136,8 @@ test('a meeting has the same calendar entry in the feed and in emails, from its 
     t.like(entries, [{uid, ...wanted}])
     t.notRegex(text, /สมปอง|ติดราชการ/)
     const entry = await findMeetingCalendarEntry(deps.db, idFromPath(meeting))
-    const mail = entry && (await buildIcsInvitation(deps, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
+    const mail =
+      entry && (await buildIcsInvitation(deps, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
     t.regex(mail?.content ?? '', new RegExp(`METHOD:${method}.*ORGANIZER.*ATTENDEE`, 's'))
     t.deepEqual(parseCalendarEntries(t, mail?.content ?? ''), [{...entries[0], url: ''}])
   }
@@ -153,7 +162,12 @@ test('an audit’s calendar entry omits the agency until the audit is announced,
   const office = await engagementOffice(t)
   const {chief, auditor, contact} = office.people
   const id = idFromPath(office.engagement)
-  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(`engagement.${id}`, auditor.caller.actor.officialId ?? ''))
+  await postAccepted(
+    t,
+    chief,
+    '/audit/schedule/slots',
+    scheduleSlotInput(`engagement.${id}`, auditor.caller.actor.officialId ?? ''),
+  )
   const his = await createCalendarLink(auditor.client)
   const theirs = await createCalendarLink(contact.client)
   const before = await fetchCalendarFeed(t, auditor.client, his)
@@ -164,7 +178,10 @@ test('an audit’s calendar entry omits the agency until the audit is announced,
   const {editPlan, addObjective} = await readPageJson(auditor, office.engagement)
   await submitLinkedForm(t, auditor, editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
   await submitLinkedForm(t, auditor, addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
-  await submitLinkedForm(t, chief, (await readPageJson(chief, office.engagement)).gate.go.href, {onDay: '15/1/2570', letter: 'มห 0017.6/1'})
+  await submitLinkedForm(t, chief, (await readPageJson(chief, office.engagement)).gate.go.href, {
+    onDay: '15/1/2570',
+    letter: 'มห 0017.6/1',
+  })
   const [after] = (await fetchCalendarFeed(t, auditor.client, his)).entries
   t.is(after?.uid, before.entries[0]?.uid)
   t.regex(after?.summary ?? '', /^ตรวจสอบ.+: .+/)

@@ -39,26 +39,29 @@ const typed = fc
   .array(fc.constantFrom(...pieces, '\r\nEND:VEVENT\r\nBEGIN:VEVENT\r\n', '{{place}}'), {maxLength: 30})
   .map((some) => `ก${some.join('')}ฮ`)
 
-quick(test)('any entry text and Bangkok start time round-trip through three iCalendar parsers, in lines of at most 75 bytes', (t) => {
-  const two = (number: number) => String(number).padStart(2, '0')
-  fc.assert(
-    fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
-      const day = addDays('2027-01-01', days)
-      const startsAt = `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`
-      const written = formatIcsFeed([entry(text, {day, startsAt})], writing)
-      const [first, ...others] = parseCalendarEntries(t, written)
-      const wanted = text.replace(/\r\n?/g, '\n').replaceAll(':VEVENT', ' :VEVENT')
-      const start = new Date(Date.parse(day) + (minutes - 420) * 60_000).toISOString()
-      t.deepEqual([first?.summary, first?.location, first?.start, others], [wanted, wanted, start, []])
-      t.true(
-        written
-          .split('\r\n')
-          .every((line) => Buffer.byteLength(line) <= 75 && !/[\r\n]/.test(line) && line.isWellFormed()),
-      )
-    }),
-    {seed: 81, numRuns: 150},
-  )
-})
+quick(test)(
+  'any entry text and Bangkok start time round-trip through three iCalendar parsers, in lines of at most 75 bytes',
+  (t) => {
+    const two = (number: number) => String(number).padStart(2, '0')
+    fc.assert(
+      fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
+        const day = addDays('2027-01-01', days)
+        const startsAt = `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`
+        const written = formatIcsFeed([entry(text, {day, startsAt})], writing)
+        const [first, ...others] = parseCalendarEntries(t, written)
+        const wanted = text.replace(/\r\n?/g, '\n').replaceAll(':VEVENT', ' :VEVENT')
+        const start = new Date(Date.parse(day) + (minutes - 420) * 60_000).toISOString()
+        t.deepEqual([first?.summary, first?.location, first?.start, others], [wanted, wanted, start, []])
+        t.true(
+          written
+            .split('\r\n')
+            .every((line) => Buffer.byteLength(line) <= 75 && !/[\r\n]/.test(line) && line.isWellFormed()),
+        )
+      }),
+      {seed: 81, numRuns: 150},
+    )
+  },
+)
 
 quick(test)('an all-day entry ends on the day after its last day, and control characters are replaced', (t) => {
   const [first] = parseCalendarEntries(

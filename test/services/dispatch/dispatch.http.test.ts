@@ -9,15 +9,20 @@ import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
 import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {
+  agendaItemInput,
+  extractErrorText,
+  meetingCalledForToday,
+  postAcceptedForm,
+} from '../../support/committee/meetings.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
-import {readWordXml, readWordPart} from '../../support/formats/word.ts'
+import {linkOffice, referralLetterInput} from '../../support/damrongtham/links.ts'
+import {readWordPart, readWordXml} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
 import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 import {listUnlabelledEventFields} from '../../support/readable.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {setConfirmedEmail, advanceClockMinutes, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
 
 type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
 
@@ -216,7 +221,8 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
 
   const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()
   const labels = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
-  for (const {id} of resolutions) await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
+  for (const {id} of resolutions)
+    await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
   t.regex(await textOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
   t.like(await papersOn(secretary, pages[2] ?? ''), [{href: null, secret: true}])
   const secret = await deps.db

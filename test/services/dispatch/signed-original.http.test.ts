@@ -8,10 +8,10 @@ import type {Client} from '../../support/app.ts'
 import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {meetingCalledForToday, agendaItemInput} from '../../support/committee/meetings.ts'
+import {agendaItemInput, meetingCalledForToday} from '../../support/committee/meetings.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {setConfirmedEmail, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
+import {type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
 
 const scan = {field: 'scan', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
 const outside = {addresses: 'saraban@example.go.th'}
@@ -46,7 +46,9 @@ async function urgentNotice(t: ExecutionContext) {
 }
 
 const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string) =>
-  writeFixture(deps, (_, tx) => attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}))
+  writeFixture(deps, (_, tx) =>
+    attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}),
+  )
 
 test('the signed scan is mailed with the copy, and replaces the copy if the signer changed the wording', async (t) => {
   const {client, form, original} = await urgentNotice(t)
@@ -77,7 +79,9 @@ for (const [fault, change, reason] of [
   test(`a scan that is ${fault} is left out, and stops the mail if the signer changed the wording`, async (t) => {
     const {deps, client, form, original} = await urgentNotice(t)
     await client.upload(original, {version: '0'}, scan)
-    await writeFixture(deps, (_, tx) => tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute())
+    await writeFixture(deps, (_, tx) =>
+      tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute(),
+    )
     t.regex(await form.text(), reason)
     t.is((await form.send())?.attachments.length, 1)
     await client.post(original, {signerChanges, reason: 'เพิ่มเติม', version: '1'})

@@ -5,9 +5,9 @@ import {changeSettings} from '#services/settings'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
-import {readWordXml, inLibreOffice, renderWordPages, readWordPart} from '../../support/formats/word.ts'
+import {inLibreOffice, readWordPart, readWordXml, renderWordPages} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
-import {setUpDocumentArchive, letterHead} from '../../support/services/issued.ts'
+import {letterHead, setUpDocumentArchive} from '../../support/services/issued.ts'
 
 const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
 

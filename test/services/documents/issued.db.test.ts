@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {loadDocumentEdition, listDocumentEditions} from '#services/documents/issued.store.ts'
+import {listDocumentEditions, loadDocumentEdition} from '#services/documents/issued.store.ts'
 import {archiveIssuedDocument} from '#services/documents/issued.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'

@@ -45,7 +45,10 @@ test('letters and memoranda get the emblem, the urgency mark, the telephone numb
     t.regex(xml, /"Urgency".*<w:szCs w:val="64"\/>.*ด่วนที่สุด/s)
   }
   t.regex(serialiseSheet(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
-  t.regex(serialiseSheet(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})), /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/)
+  t.regex(
+    serialiseSheet(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})),
+    /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/,
+  )
   t.regex(serialiseSheet(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
 })
 
@@ -67,7 +70,10 @@ test('a template with a draft mark of its own gets no second mark, and its clean
     t.deepEqual(withDraftMark(marked), marked)
     t.notRegex(serialiseSheet(withoutDraftMark(marked)), /ร่าง/)
   }
-  t.regex(serialiseSheet(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))), /"sheet-wide"><p class="draft-mark"/)
+  t.regex(
+    serialiseSheet(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))),
+    /"sheet-wide"><p class="draft-mark"/,
+  )
 })
 
 test('notes for the signer are printed in Thai, and on their own page after a letter or an archived document', async (t) => {

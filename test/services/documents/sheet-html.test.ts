@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import Handlebars from 'handlebars'
 import {parseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
-import {hasClass, getNodeText} from '#services/documents/elements.ts'
+import {getNodeText, hasClass} from '#services/documents/elements.ts'
 import {replaceSheetInPage} from '#services/documents/sheet-html.ts'
 
 const page = (inside: string) => `<body><nav>1</nav><main class="sheet" id="content">${inside}</main><p>2</p></body>`

@@ -107,7 +107,8 @@ test('a signed copy shows that the signer changed the text, and only the documen
 test('the wording editor shows the period of the printed report, and returns to that report', async (t) => {
   const {client} = (await engagementOffice(t)).chief
   const print = '/audit/findings/report?from=2026-04-01&to=2026-06-30'
-  const [editor = ''] = /\/documents\/[\w/-]+\/wording[^"]*/.exec(unescapeTemplateHtml((await client.get(print)).text)) ?? []
+  const [editor = ''] =
+    /\/documents\/[\w/-]+\/wording[^"]*/.exec(unescapeTemplateHtml((await client.get(print)).text)) ?? []
   const {shippedHref} = (await client.getJson(editor)).json()
   for (const path of [editor, shippedHref]) t.regex((await client.get(path)).text, /30 มิถุนายน/)
   t.is((await reword(client, editor, (text) => `${text}\nขอให้กำชับ`)).location, print)

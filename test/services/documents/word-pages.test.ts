@@ -3,23 +3,34 @@ import {parseSheet, serialiseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
-import {lacksBodyText, buildLongDocuments, documentWithNumbers, extractSortedNumbers} from '../../support/long-papers.ts'
+import {
+  buildLongDocuments,
+  documentWithNumbers,
+  extractSortedNumbers,
+  lacksBodyText,
+} from '../../support/long-papers.ts'
 
 const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
 
-inLibreOffice(test)('no page of a Word file is blank or has only a signature, and no number is split across lines', async (t) => {
-  t.timeout(240_000)
-  const papers = buildLongDocuments([18, 20, 21])
-  const numbered = [sheet(documentWithNumbers), withThaiDigits(sheet(documentWithNumbers))]
-  const sheets = [...numbered, ...papers.map(({inside}) => sheet(inside))]
-  const printed = renderWordPages(await Promise.all(sheets.map((each) => buildWordFile(each, 'รายงาน'))))
-  t.deepEqual(
-    papers.filter((_, at) => printed[at + numbered.length]?.some(lacksBodyText)).map(({name}) => name),
-    [],
-  )
-  for (const [at, each] of numbered.entries())
-    t.deepEqual(extractSortedNumbers(printed[at]?.join('\n') ?? ''), extractSortedNumbers(serialiseSheet(each).replace(/<[^>]*>/g, ' ')))
-})
+inLibreOffice(test)(
+  'no page of a Word file is blank or has only a signature, and no number is split across lines',
+  async (t) => {
+    t.timeout(240_000)
+    const papers = buildLongDocuments([18, 20, 21])
+    const numbered = [sheet(documentWithNumbers), withThaiDigits(sheet(documentWithNumbers))]
+    const sheets = [...numbered, ...papers.map(({inside}) => sheet(inside))]
+    const printed = renderWordPages(await Promise.all(sheets.map((each) => buildWordFile(each, 'รายงาน'))))
+    t.deepEqual(
+      papers.filter((_, at) => printed[at + numbered.length]?.some(lacksBodyText)).map(({name}) => name),
+      [],
+    )
+    for (const [at, each] of numbered.entries())
+      t.deepEqual(
+        extractSortedNumbers(printed[at]?.join('\n') ?? ''),
+        extractSortedNumbers(serialiseSheet(each).replace(/<[^>]*>/g, ' ')),
+      )
+  },
+)
 
 inLibreOffice(test)('an approval slip keeps its warnings and all its signatures on one page', async (t) => {
   t.timeout(240_000)

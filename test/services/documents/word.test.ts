@@ -4,7 +4,7 @@ import {parseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {landscapeMargins, portraitMargins} from '#services/documents/page-setup.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
-import {readWordXml, readWordPart} from '../../support/formats/word.ts'
+import {readWordPart, readWordXml} from '../../support/formats/word.ts'
 
 const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
 const written = async (inside: string) => readWordXml(await buildWordFile(sheet(inside), 'คำสั่ง'))
@@ -44,7 +44,11 @@ test('converting invalidly nested elements or an external image to Word throws a
     '<p><img class="qr" src="/x.png" alt=""></p>',
     '<table><tbody><tr><td>ก</td></tr></tbody></table><td>ข</td>',
   ])
-    await t.throwsAsync(async () => buildWordFile(sheet(inside), 'ก'), {message: /paper holds|cannot hold|A fact/}, inside)
+    await t.throwsAsync(
+      async () => buildWordFile(sheet(inside), 'ก'),
+      {message: /paper holds|cannot hold|A fact/},
+      inside,
+    )
 })
 
 test('characters that are invalid in a Word file are removed or replaced', async (t) => {

@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {wipeServiceData} from '#services/disposal'
 import {duplicateNumberQuestions, originalPath, wordingPath} from '#services/documents'
-import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
 import {onBoth} from '../../support/database.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, reword, readEditorWording} from '../../support/services/wording.ts'
+import {printedText, readEditorWording, reword} from '../../support/services/wording.ts'
 
 const added = 'ขอให้จัดห้องทำงาน <b>หนึ่งห้อง</b>'
 const addSentence = (text: string) => `${text}\n${added}`
@@ -65,26 +65,30 @@ test('the office’s default wording applies to other drafts, may not contain ca
   t.true((await readEditorWording(client, versions[1].href)).includes(added))
 })
 
-onBoth(test)('an uploaded scan is shown as the signed original with the signer’s changes, and can be corrected', async (t) => {
-  const {deps, client, people, id, print, issue} = await draftNotice(t)
-  await issue('ตัดย่อหน้าสุดท้าย')
-  t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
-  t.regex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
-  t.regex((await people.auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
-  t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
+onBoth(test)(
+  'an uploaded scan is shown as the signed original with the signer’s changes, and can be corrected',
+  async (t) => {
+    const {deps, client, people, id, print, issue} = await draftNotice(t)
+    await issue('ตัดย่อหน้าสุดท้าย')
+    t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
+    t.regex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
+    t.regex((await people.auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
+    t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
 
-  const questions = async (letter: string, day: string) => (await duplicateNumberQuestions(deps.db, letter, day)).length
-  t.is(await questions('มห๐๐๑๗.๖/๑', '2027-02-01'), 1)
-  t.is(await questions('มห 0017.6/10', '2027-02-01'), 0)
-  t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
+    const questions = async (letter: string, day: string) =>
+      (await duplicateNumberQuestions(deps.db, letter, day)).length
+    t.is(await questions('มห๐๐๑๗.๖/๑', '2027-02-01'), 1)
+    t.is(await questions('มห 0017.6/10', '2027-02-01'), 0)
+    t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
 
-  const form = originalPath('audit-notice', id, 1)
-  t.is((await client.get(form)).status, 200)
-  t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
-  t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
-  t.is((await client.get(`${print}?as=scan`)).status, 404)
-  t.notRegex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
-})
+    const form = originalPath('audit-notice', id, 1)
+    t.is((await client.get(form)).status, 200)
+    t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
+    t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
+    t.is((await client.get(`${print}?as=scan`)).status, 404)
+    t.notRegex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
+  },
+)
 
 test('destroying a record deletes its wording and its scan, and keeps the office’s default wording', async (t) => {
   const {deps, client, chief, id, editor, issue} = await draftNotice(t)

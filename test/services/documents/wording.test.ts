@@ -1,9 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {WordingTable} from '#services/documents/tables.ts'
-import {redactPassages, markWithheld} from '#services/documents/withheld.ts'
+import {markWithheld, redactPassages} from '#services/documents/withheld.ts'
 import {chooseWording} from '#services/documents/wording/current-wording.ts'
-import {findLiteralCaseValues, findLiteralWithheldValues, withholdTypedAmounts} from '#services/documents/wording/typed-facts.ts'
+import {
+  findLiteralCaseValues,
+  findLiteralWithheldValues,
+  withholdTypedAmounts,
+} from '#services/documents/wording/typed-facts.ts'
 import {fillWording, shippedBody, validateWording, type Wording} from '#services/documents/wording/wording.ts'
 
 const row = {kind: 'text', text: 'ตั้งแต่ 1 ตุลาคม พ.ศ. 2569'} as const

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {cleanUploads} from '#services/files'
 import {cleanFile} from '#services/files/clean/index.ts'
-import * as made from '../../support/telling-files.ts'
+import * as made from '../../support/files-with-metadata.ts'
 
 const {maker} = made
 

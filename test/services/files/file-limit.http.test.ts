@@ -28,20 +28,23 @@ quick(test)('only the shared partial contains a file input, so every file input 
   )
 })
 
-onceOf(test)('without JavaScript, a form rejected for too large or too many files keeps the entered text', async (t) => {
-  const {deps, chief} = await auditOffice(t)
-  const sent = async (files: Blob[]) => {
-    const body = new FormData()
-    for (const [at, file] of files.entries()) body.append('files', file, `ภาพ${at + 1}.pdf`)
-    body.append('words', 'กฎบัตรที่ลงนามแล้ว')
-    const {url, cookie} = chief.client
-    const answer = await fetch(url + evidence, {method: 'POST', body, headers: {origin: url, cookie: cookie ?? ''}})
-    const text = await answer.text()
-    t.is(answer.status, 413)
-    t.true(text.includes('กฎบัตรที่ลงนามแล้ว</textarea>'))
-    return /id="f-files-error">.*?<span>(.*?)<\/span>/s.exec(text)?.[1] ?? ''
-  }
-  t.regex(await sent([new Blob(['%PDF-1.4']), new Blob([new Uint8Array(65 * 1024 * 1024)])]), /“ภาพ2\.pdf” ใหญ่เกิน/)
-  t.regex(await sent(Array.from({length: 21}, () => new Blob(['%PDF-1.4']))), /20 ไฟล์.*ภาพ21\.pdf/)
-  t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
-})
+onceOf(test)(
+  'without JavaScript, a form rejected for too large or too many files keeps the entered text',
+  async (t) => {
+    const {deps, chief} = await auditOffice(t)
+    const sent = async (files: Blob[]) => {
+      const body = new FormData()
+      for (const [at, file] of files.entries()) body.append('files', file, `ภาพ${at + 1}.pdf`)
+      body.append('words', 'กฎบัตรที่ลงนามแล้ว')
+      const {url, cookie} = chief.client
+      const answer = await fetch(url + evidence, {method: 'POST', body, headers: {origin: url, cookie: cookie ?? ''}})
+      const text = await answer.text()
+      t.is(answer.status, 413)
+      t.true(text.includes('กฎบัตรที่ลงนามแล้ว</textarea>'))
+      return /id="f-files-error">.*?<span>(.*?)<\/span>/s.exec(text)?.[1] ?? ''
+    }
+    t.regex(await sent([new Blob(['%PDF-1.4']), new Blob([new Uint8Array(65 * 1024 * 1024)])]), /“ภาพ2\.pdf” ใหญ่เกิน/)
+    t.regex(await sent(Array.from({length: 21}, () => new Blob(['%PDF-1.4']))), /20 ไฟล์.*ภาพ21\.pdf/)
+    t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
+  },
+)

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {submitWithScan, readPaperActs, scan} from '../../support/audit/audit-paper.ts'
-import {planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {readPaperActs, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
 import {fourAccountOffice} from '../../support/services/four-accounts.ts'
 
@@ -108,7 +108,8 @@ async function withPlan(t: ExecutionContext) {
   const office = await fourAccountOffice(t)
   const {auditor, treasury, governor} = office
   const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
-  const addItem = () => postAccepted(t, auditor, `${plan}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
+  const addItem = () =>
+    postAccepted(t, auditor, `${plan}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
   await addItem()
   const approve = (fields = {}) =>
     submitWithScan(auditor.client, `${plan}/from-paper`, {doneOn: today, signer: governor.name, ...fields})
@@ -173,7 +174,11 @@ test('the approval of a plan that replaces a deleted, previously approved plan n
     t.is((await submitWithScan(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
   const again = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
   await postAccepted(t, auditor, `${again}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
-  t.true(isAwaitingVerification(await submitWithScan(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name})))
+  t.true(
+    isAwaitingVerification(
+      await submitWithScan(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name}),
+    ),
+  )
 })
 
 test('when the chief auditor proposes ending a rule that the audit plan breaches, the memorandum names that plan and HR verifies the signature', async (t) => {
@@ -185,7 +190,10 @@ test('when the chief auditor proposes ending a rule that the audit plan breaches
     .where('ruleId', 'like', '%plan-approved-in-september')
     .where('outcome', '=', 'breached')
     .executeTakeFirstOrThrow()
-  const change = await postAccepted(t, auditor, `/compliance/rules/${ruleId}/end`, {fromDay: '1/10/2567', reason: 'เลิกใช้'})
+  const change = await postAccepted(t, auditor, `/compliance/rules/${ruleId}/end`, {
+    fromDay: '1/10/2567',
+    reason: 'เลิกใช้',
+  })
   await runJobs(deps)
   const request = await postAccepted(t, auditor, `${change}/proposal`, {route: 'governor'})
   const pen = {signer: governor.officialId, outcome: 'approve', signedOn: today}

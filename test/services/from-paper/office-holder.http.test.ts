@@ -1,7 +1,7 @@
 import test from 'ava'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {fourAccountOffice} from '../../support/services/four-accounts.ts'
-import {draftPlan, submitAcceptedWithScan, seatedCommittee} from '../../support/services/paper-acts.ts'
+import {draftPlan, seatedCommittee, submitAcceptedWithScan} from '../../support/services/paper-acts.ts'
 
 test('an approval slip prints the name of a governor who has no account, and leaves the deputy’s name blank if there are two deputies', async (t) => {
   const office = await fourAccountOffice(t)
@@ -59,7 +59,11 @@ test('a signer is matched to the personnel register by a former name', async (t)
     .where('positionTitle', '=', 'ผู้ว่าราชการจังหวัด')
     .execute()
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'ดร.เดิม เคยใช้'}
-  await submitAcceptedWithScan(t, office.secretary, '/meetings/from-paper', {...minutes, 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'})
+  await submitAcceptedWithScan(t, office.secretary, '/meetings/from-paper', {
+    ...minutes,
+    'title-1': 'อัตรากำลัง',
+    'text-1': 'เห็นชอบ',
+  })
   const paper = await db
     .selectFrom('paperRecord')
     .selectAll()

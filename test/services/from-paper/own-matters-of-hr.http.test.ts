@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
-import {salaryLinePath, publicationPath} from '#modules/salary/round/round.ts'
+import {publicationPath, salaryLinePath} from '#modules/salary/round/round.ts'
 import {runJobs} from '#services/jobs'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {extractFieldError, hrPaperOffice, provinceIssuerInput} from '../../support/personnel/hr-papers.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
@@ -183,8 +183,8 @@ test('an unverified-signer alert about leave cannot be acknowledged by the perso
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'}, auditor)
   t.like(await readOpenAlerts(auditor.client), [{id: null}])
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'})
-  t.deepEqual(await Promise.all([hr, auditor].map(async ({client}) => (await readOpenAlerts(client))[0]?.id === null)), [
-    true,
-    false,
-  ])
+  t.deepEqual(
+    await Promise.all([hr, auditor].map(async ({client}) => (await readOpenAlerts(client))[0]?.id === null)),
+    [true, false],
+  )
 })

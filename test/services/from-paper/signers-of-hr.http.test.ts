@@ -6,7 +6,12 @@ import {extractErrorText} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
 import {readLastPaperAct} from '../../support/performance/paper-rounds.ts'
 import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {extractFieldError, type HrPaperOffice, hrPaperOffice, provinceIssuerInput} from '../../support/personnel/hr-papers.ts'
+import {
+  extractFieldError,
+  type HrPaperOffice,
+  hrPaperOffice,
+  provinceIssuerInput,
+} from '../../support/personnel/hr-papers.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
 
@@ -86,7 +91,9 @@ const rows: Record<string, Row> = {
   'a request for leave': {
     ...leave,
     async open({deps, clerk, send}) {
-      const id = await insertTestLeave(deps, clerk.officialId, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
+      const id = await insertTestLeave(deps, clerk.officialId, ['personal', '2027-02-01', '2027-02-01'], {
+        state: 'waiting',
+      })
       return (decidedByName) =>
         send(`${leavePath(id)}/decision`, {outcome: 'approve', decidedOn: '25/1/2570', decidedByName}, [])
     },

@@ -6,8 +6,8 @@ import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {riskResultInput} from '../../support/control/paper-year.ts'
 import {quick} from '../../support/marks.ts'
-import {controlYear, submitAcceptedWithScan, seatedCommittee, today} from '../../support/services/paper-acts.ts'
-import {type SignerTestCase, declareSignerTests} from '../../support/services/signer-table.ts'
+import {controlYear, seatedCommittee, submitAcceptedWithScan, today} from '../../support/services/paper-acts.ts'
+import {declareSignerTests, type SignerTestCase} from '../../support/services/signer-table.ts'
 
 const fields = {doneOn: today}
 
@@ -108,7 +108,10 @@ const rows: SignerTestCase[] = [
         occasion: 'ปีใหม่',
         receivedOn: today,
       }
-      const gift = await postAccepted(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {...silk, ...fields})
+      const gift = await postAccepted(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {
+        ...silk,
+        ...fields,
+      })
       const ruling = {ruling: 'returned', decidedOn: today}
       return {
         typist: hr,
@@ -125,7 +128,10 @@ const rows: SignerTestCase[] = [
     async open(t, {hr, clerk}) {
       const origin = {channel: 'commander', sender: 'สำนักงานคลังจังหวัด', receivedOn: '1/9/2569', signed: 'no'}
       const complaint = {title: 'ละทิ้งหน้าที่', category: 'duty', accused: clerk.name, what: 'ไม่มาปฏิบัติราชการหลายครั้ง'}
-      const docket = (await postAccepted(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(/\?.*/, '')
+      const docket = (await postAccepted(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(
+        /\?.*/,
+        '',
+      )
       const post = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
       await postAccepted(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
       const step = {onDay: '4/9/2569', marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}

@@ -7,19 +7,31 @@ import {salaryLinePath} from '#modules/salary/round/round.ts'
 import {loadApprovalKinds} from '#services/approvals'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {type TestResponse, type Client, testDeps} from '../../support/app.ts'
-import {submitWithScan, readPaperActs, scan} from '../../support/audit/audit-paper.ts'
-import {idFromPath, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {type Client, type TestResponse, testDeps} from '../../support/app.ts'
+import {readPaperActs, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
 import {endRoles} from '../../support/people.ts'
-import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {
+  appraisalIndicatorInput,
+  loadOfficialAppraisal,
+  postWithCurrentVersion,
+  runJobsOrFail,
+  uniformLevelsInput,
+} from '../../support/performance/appraisals.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {type HrPaperOffice, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
-import {auditUnderWay, controlYear, earlierFinding, submitAcceptedWithScan, today} from '../../support/services/paper-acts.ts'
+import {
+  auditUnderWay,
+  controlYear,
+  earlierFinding,
+  submitAcceptedWithScan,
+  today,
+} from '../../support/services/paper-acts.ts'
 
 type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
 
@@ -27,7 +39,12 @@ type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
  * A test case. `kind` is an approval type or an action recorded from paper. `second` is the only account that is asked
  * to verify it.
  */
-type Row = {kind: string; about?: string; second: Staff; type(t: ExecutionContext, office: HrPaperOffice): Promise<TestResponse>}
+type Row = {
+  kind: string
+  about?: string
+  second: Staff
+  type(t: ExecutionContext, office: HrPaperOffice): Promise<TestResponse>
+}
 
 const reason = 'พิมพ์ผิด'
 const signedBy = ({governor}: HrPaperOffice) => ({doneOn: today, signer: governor.name})
@@ -36,7 +53,11 @@ const signedBy = ({governor}: HrPaperOffice) => ({doneOn: today, signer: governo
  * Records the governor's signature on the pending request, after the opinion of the Chief of the Provincial Office if
  * the route has that step.
  */
-async function signOpenRequest({deps, governor, chief}: HrPaperOffice, {client}: {client: Client}, outcome = 'approve') {
+async function signOpenRequest(
+  {deps, governor, chief}: HrPaperOffice,
+  {client}: {client: Client},
+  outcome = 'approve',
+) {
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
   const path = `/decisions/${id}/paper`
   const pens: Record<string, string> =
@@ -83,7 +104,8 @@ const cases = (
 ).map(
   ([about, second]): Row => ({
     ...{kind: 'discipline', about, second},
-    type: async (_, office) => (await openFourAccountCase(office, office[about])).record('screened', dismissComplaintInput),
+    type: async (_, office) =>
+      (await openFourAccountCase(office, office[about])).record('screened', dismissComplaintInput),
   }),
 )
 
@@ -174,7 +196,13 @@ const rows: Row[] = [
       await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
       const {plan} = await controlYear(t, office, office.treasury, typist)
       await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, signedBy(office))
-      await submitAcceptedWithScan(t, typist, (await readPaperActs(typist.client, plan))[0]?.withdraw ?? '', {reason}, [])
+      await submitAcceptedWithScan(
+        t,
+        typist,
+        (await readPaperActs(typist.client, plan))[0]?.withdraw ?? '',
+        {reason},
+        [],
+      )
       return submitWithScan(typist.client, `${plan}/from-paper`, signedBy(office))
     },
   },
@@ -250,7 +278,12 @@ const rows: Row[] = [
     second: 'auditor',
     type(_, {client, hr, chief}) {
       const breach = {standard: 'มุ่งผลสัมฤทธิ์ของงาน', what: 'ละเลยงาน', measure: 'warning', orderedOn: today}
-      return submitWithScan(client, `/duties/ethics/breaches/of/${hr.officialId}`, {...breach, orderedBy: chief.name}, [])
+      return submitWithScan(
+        client,
+        `/duties/ethics/breaches/of/${hr.officialId}`,
+        {...breach, orderedBy: chief.name},
+        [],
+      )
     },
   },
   {
@@ -282,7 +315,10 @@ const rows: Row[] = [
       const {address, share} = await loadOfficialAppraisal(deps, hr.officialId)
       // Users cannot enter their own scores, so a colleague enters them and then leaves.
       const colleague = await office.account('hr-officer', await office.official('ช่วย งานคน'))
-      await postWithCurrentVersion(t, colleague.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+      await postWithCurrentVersion(t, colleague.client, `${share()}/indicators`, {
+        ...appraisalIndicatorInput,
+        agreed: 'yes',
+      })
       await postWithCurrentVersion(t, colleague.client, `${share()}/scores`, uniformLevelsInput('4'))
       await endRoles(deps, colleague.accountId)
       return office.send(`${address}/review/paper`, {agrees: 'yes', on: today}, [])
@@ -305,7 +341,11 @@ const rows: Row[] = [
       await sendForm(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
       await sendForm(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
       const own = deps.db.selectFrom('salaryLine').select('id').where('officialId', '=', hr.officialId)
-      return sendForm((await page(salaryLinePath((await own.executeTakeFirstOrThrow()).id))).answer, {score: '88.5'}, [])
+      return sendForm(
+        (await page(salaryLinePath((await own.executeTakeFirstOrThrow()).id))).answer,
+        {score: '88.5'},
+        [],
+      )
     },
   },
 ]
@@ -351,16 +391,19 @@ for (const {kind, about, second, type} of rows)
     await confirmAsSecondPerson(client, sent)
   })
 
-quick(test)('every approval type that can require verification has a test case for the four-account office', async (t) => {
-  const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
-  // Two types need no test case. A person whom a Damrongtham matter concerns cannot open it, and so cannot record its
-  // letters. A risk report merely shares its code with the risk plan.
-  const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
-  t.deepEqual(
-    kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
-    [],
-  )
-})
+quick(test)(
+  'every approval type that can require verification has a test case for the four-account office',
+  async (t) => {
+    const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
+    // Two types need no test case. A person whom a Damrongtham matter concerns cannot open it, and so cannot record its
+    // letters. A risk report merely shares its code with the risk plan.
+    const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
+    t.deepEqual(
+      kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
+      [],
+    )
+  },
+)
 
 test('a pending entry that no longer needs a second person can still be confirmed, and then raises no alert', async (t) => {
   const office = await hrPaperOffice(t)

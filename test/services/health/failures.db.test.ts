@@ -3,8 +3,8 @@ import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
 import {Refusal} from '#lib'
-import {runHealthChecks, listFolderProblems} from '#services/health'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {listFolderProblems, runHealthChecks} from '#services/health'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
@@ -19,7 +19,8 @@ async function office(t: ExecutionContext) {
     ...deps,
     clock: {...deps.clock, now: () => new Date(Date.parse(deps.clock.now()) + hours * 3_600_000).toISOString()},
   })
-  const check = async (name: string, hours = 0) => (await runHealthChecks(later(hours), 'en')).find((it) => it.name === name)!
+  const check = async (name: string, hours = 0) =>
+    (await runHealthChecks(later(hours), 'en')).find((it) => it.name === name)!
   async function failWith(error: Error, accountId: string | null = null) {
     const id = await scheduleJob(deps.db, {kind: 'files.forget', accountId})
     await runJobs({...deps, modules: [{name: 'test', jobs: {'files.forget': () => Promise.reject(error)}}]})

@@ -6,7 +6,7 @@ import {type Deps, localServerFolder, transact} from '#core'
 import {systemClock} from '#lib'
 import {recordBackup} from '#services/backup'
 import {files} from '#services/files'
-import {runHealthChecks, health, needsAttention} from '#services/health'
+import {health, needsAttention, runHealthChecks} from '#services/health'
 import {jobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
@@ -83,7 +83,8 @@ test('confirming the date accepts only the server’s current date, and records 
   t.deepEqual(await deps.db.selectFrom('event').select('id').where('subject', '=', 'Health').execute(), [])
 })
 
-const checkNamed = async (deps: Deps, name: string) => (await runHealthChecks(deps, 'en')).find((check) => check.name === name)!
+const checkNamed = async (deps: Deps, name: string) =>
+  (await runHealthChecks(deps, 'en')).find((check) => check.name === name)!
 
 test('backups on the disk of the database are a warning, and a nearly full backup disk is a fault', async (t) => {
   const deps = await open(t)

@@ -21,23 +21,26 @@ async function monitor(t: ExecutionContext, db: Deps['db']) {
   }
 }
 
-onceOf(test)('/health returns 503 while the database is full or read-only, and frequent requests do not repeat the write probe', async (t) => {
-  const db = openDatabase(await freshDatabaseUrl())
-  t.teardown(() => db.destroy())
-  const after = await monitor(t, db)
-  await sql`vacuum`.execute(db)
-  for (const [fault, remedy] of [
-    ['max_page_count = 1', 'max_page_count = 1000000'],
-    ['query_only = 1', 'query_only = 0'],
-  ]) {
-    await sql.raw(`pragma ${fault}`).execute(db)
-    t.like(await after(5), cannotWrite)
-    await sql.raw(`pragma ${remedy}`).execute(db)
-    t.like(await after(4), cannotWrite, 'not tried again yet')
-    t.like(await after(1), ok)
-  }
-  t.deepEqual(await db.selectFrom('submission').select('id').execute(), [])
-})
+onceOf(test)(
+  '/health returns 503 while the database is full or read-only, and frequent requests do not repeat the write probe',
+  async (t) => {
+    const db = openDatabase(await freshDatabaseUrl())
+    t.teardown(() => db.destroy())
+    const after = await monitor(t, db)
+    await sql`vacuum`.execute(db)
+    for (const [fault, remedy] of [
+      ['max_page_count = 1', 'max_page_count = 1000000'],
+      ['query_only = 1', 'query_only = 0'],
+    ]) {
+      await sql.raw(`pragma ${fault}`).execute(db)
+      t.like(await after(5), cannotWrite)
+      await sql.raw(`pragma ${remedy}`).execute(db)
+      t.like(await after(4), cannotWrite, 'not tried again yet')
+      t.like(await after(1), ok)
+    }
+    t.deepEqual(await db.selectFrom('submission').select('id').execute(), [])
+  },
+)
 
 onServer(test)('/health returns 503 while the database server is read-only or blocks writes', async (t) => {
   t.timeout(120_000)
@@ -65,13 +68,16 @@ onServer(test)('/health returns 503 while the database server is read-only or bl
   while ((await after(5)).status !== 200);
 })
 
-onceOf(test)('/health returns 503 after a sign-in fails on a full disk, even if the write probe succeeds', async (t) => {
-  const middleware = healthMiddleware(await testDeps(t))
-  async function statusAfter(status: number) {
-    const probe = {path: '/health', get: () => '', set() {}, status: 0}
-    for (const ctx of [{path: '/sign-in', method: 'POST', status}, probe])
-      await middleware(ctx as never, async () => {})
-    return probe.status
-  }
-  t.deepEqual([await statusAfter(422), await statusAfter(507), await statusAfter(303)], [200, 503, 200])
-})
+onceOf(test)(
+  '/health returns 503 after a sign-in fails on a full disk, even if the write probe succeeds',
+  async (t) => {
+    const middleware = healthMiddleware(await testDeps(t))
+    async function statusAfter(status: number) {
+      const probe = {path: '/health', get: () => '', set() {}, status: 0}
+      for (const ctx of [{path: '/sign-in', method: 'POST', status}, probe])
+        await middleware(ctx as never, async () => {})
+      return probe.status
+    }
+    t.deepEqual([await statusAfter(422), await statusAfter(507), await statusAfter(303)], [200, 503, 200])
+  },
+)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {langs, type Role} from '#core'
-import {headingToAnchor, manualFiles, loadManualPage, manualFileUrl} from '#services/help/manual.ts'
+import {headingToAnchor, loadManualPage, manualFiles, manualFileUrl} from '#services/help/manual.ts'
 import {renderManualHtml} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
@@ -28,7 +28,9 @@ once('a page’s help link opens the tasks that best match the page, and contain
   const deps = await testDeps(t)
   const {cookie, accountId} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
-  t.true(unescapeTemplateHtml((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'))
+  t.true(
+    unescapeTemplateHtml((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'),
+  )
   t.like((await client.getJson('/help?page=/audit/schedule/nowhere/:id')).json(), {
     sections: [{title: 'จัดเวลาตรวจอย่างไร'}],
     guides: [{href: '/help/auditor'}],

@@ -25,8 +25,8 @@ test('views of a personnel file and exports of the register appear in the trail 
     tx.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
   )
   const seen = async (reader: typeof client) =>
-    [await readRecordTrail(reader, 'Official', official.id), await readRecordTrail(reader, 'Unit', unitId)].map((events) =>
-      events.some(({who}) => who === 'ผู้เปิดดู'),
+    [await readRecordTrail(reader, 'Official', official.id), await readRecordTrail(reader, 'Unit', unitId)].map(
+      (events) => events.some(({who}) => who === 'ผู้เปิดดู'),
     )
   t.deepEqual(await seen(await as('hr-head')), [true, true])
   t.deepEqual(await seen(await as('head-of-office')), [true, true], 'he answers for breaches of personal data')
@@ -66,15 +66,18 @@ onceOf(test)('some role sees who downloaded the files of each confidential kind 
   t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
 })
 
-quick(test)('every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event', (t) => {
-  const flat = (tree: unknown, path: string): string[][] =>
-    typeof tree === 'string'
-      ? [[path, tree]]
-      : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
-  const readings = flat(readMessageAreas('en').event, '').filter(([, text = '']) =>
-    /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
-  )
-  t.true(readings.length > 20)
-  const missed = readings.filter(([type = '']) => !accessEventTypes().includes(type))
-  t.deepEqual(missed, [])
-})
+quick(test)(
+  'every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event',
+  (t) => {
+    const flat = (tree: unknown, path: string): string[][] =>
+      typeof tree === 'string'
+        ? [[path, tree]]
+        : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
+    const readings = flat(readMessageAreas('en').event, '').filter(([, text = '']) =>
+      /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
+    )
+    t.true(readings.length > 20)
+    const missed = readings.filter(([type = '']) => !accessEventTypes().includes(type))
+    t.deepEqual(missed, [])
+  },
+)

@@ -2,14 +2,18 @@ import test from 'ava'
 import {loadTimeline} from '#services/history'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
+import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 test('a record’s timeline describes its 20 newest events, and links to the full trail', async (t) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
   const reader = await person(deps, {name: 'ผู้อ่าน'})
   const [id = ''] = await insertFakeRecords(deps, reader)
   for (let round = 1; round <= 21; round++)
-    await recordFakeEvents(deps, reader, [id], {before: {value: round - 1}, after: {value: round}, reason: `รอบ ${round}`})
+    await recordFakeEvents(deps, reader, [id], {
+      before: {value: round - 1},
+      after: {value: round},
+      reason: `รอบ ${round}`,
+    })
   const {events, all} = await loadTimeline(deps, reader.caller, 'Paper', id, 'th')
   t.is(events.length, 20)
   t.like(events[0], {what: 'เปลี่ยนการตั้งค่า', who: 'ผู้อ่าน', note: 'ค่า: 20 → 21 · รอบ 21', tone: 'neutral'})

@@ -6,8 +6,8 @@ import {findPageAmongNewest, minIdAtInstant} from '#services/history/trail-list.
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person, type TestPerson} from '../../support/people.ts'
-import {watchQueryPlans} from '../../support/plans.ts'
-import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
+import {watchQueryPlans} from '../../support/query-plans.ts'
+import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
@@ -63,7 +63,10 @@ test('the shortcut that scans only the newest events returns the same page as th
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 8))
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 2, 'Note'), {subject: 'Note'})
   await recordFakeEvents(deps, other, await insertFakeRecords(deps, other, 30))
-  await recordFakeEvents(deps, reader, [...(await insertFakeRecords(deps, reader, 5)), ...(await insertFakeRecords(deps, other, 2))])
+  await recordFakeEvents(deps, reader, [
+    ...(await insertFakeRecords(deps, reader, 5)),
+    ...(await insertFakeRecords(deps, other, 2)),
+  ])
   const all = await seen(deps, reader)
   const pageAt = (at: number) =>
     findPageAmongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
@@ -119,7 +122,14 @@ test('the number of queries for a trail page does not grow with the number of re
       },
       transformResult: async ({result}) => result,
     })
-    await listReadableEvents(db, reader.caller.ability, await loadReadableRecordSets({...deps, db}, reader.caller.ability), {}, null, 50)
+    await listReadableEvents(
+      db,
+      reader.caller.ability,
+      await loadReadableRecordSets({...deps, db}, reader.caller.ability),
+      {},
+      null,
+      50,
+    )
     return count
   }
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 1))

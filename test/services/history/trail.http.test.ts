@@ -4,7 +4,7 @@ import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
+import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
   const deps = await testDeps(t, {modules: [settings, fakeRecordsModule(more), history]})

@@ -19,7 +19,7 @@ import {dutyOffice} from '../../support/duties/duties.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {findingHeadings, earlierFindingCsvLines, planItemCsvLines} from '../../support/moving-in/audit.ts'
+import {earlierFindingCsvLines, findingHeadings, planItemCsvLines} from '../../support/moving-in/audit.ts'
 import {callerForTestAccount} from '../../support/people.ts'
 import {agreementOffice} from '../../support/performance/agreements.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
@@ -27,7 +27,12 @@ import {leaveOffice} from '../../support/personnel/leave.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 import {salaryOffice} from '../../support/salary/salary.ts'
 import {importFacts} from '../../support/services/import-facts.ts'
-import {followToImportPreview, uploadAndPreview, importingOffice, uploadCsvLines} from '../../support/services/sent-tables.ts'
+import {
+  followToImportPreview,
+  importingOffice,
+  uploadAndPreview,
+  uploadCsvLines,
+} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -83,7 +88,10 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     `ข้าราชการ,1,นิติกร,${agency},กระทรวงการคลัง,กรมบัญชีกลาง`,
   ]),
   'plan-items': byAuditor(':plan/import', planItemCsvLines(agency)),
-  'earlier-findings': byAuditor('/audit/findings/import', [findingHeadings, ...earlierFindingCsvLines(agency).slice(0, 2)]),
+  'earlier-findings': byAuditor('/audit/findings/import', [
+    findingHeadings,
+    ...earlierFindingCsvLines(agency).slice(0, 2),
+  ]),
   universe: byAuditor('/audit/universe/import', ['หน่วยรับตรวจ,ชื่อ,ประเภท', `${agency},ขุดลอกคลอง,โครงการ`], {
     year: '2571',
   }),
@@ -316,16 +324,22 @@ for (const [kind, {exports}] of Object.entries(importFacts)) {
   })
 }
 
-once('an exported list of positions can be re-imported in both languages, and its positions are recognised as existing', async (t) => {
-  const {deps, client, path, lines} = await samples.positions!(t)
-  const {location} = await uploadCsvLines(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
-  await client.post((await client.getJson(location ?? '')).json().apply.action)
-  await runJobs(deps)
-  for (const lang of ['th', 'en']) {
-    const file = await fetch(`${client.url}/personnel/positions/export.xlsx?lang=${lang}`, {
-      headers: {cookie: client.cookie ?? ''},
-    })
-    const sent = await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()})
-    t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
-  }
-})
+once(
+  'an exported list of positions can be re-imported in both languages, and its positions are recognised as existing',
+  async (t) => {
+    const {deps, client, path, lines} = await samples.positions!(t)
+    const {location} = await uploadCsvLines(client, path, [
+      `${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`,
+      `${lines[1]},ปฏิบัติการ,ชำนาญการ`,
+    ])
+    await client.post((await client.getJson(location ?? '')).json().apply.action)
+    await runJobs(deps)
+    for (const lang of ['th', 'en']) {
+      const file = await fetch(`${client.url}/personnel/positions/export.xlsx?lang=${lang}`, {
+        headers: {cookie: client.cookie ?? ''},
+      })
+      const sent = await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()})
+      t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
+    }
+  },
+)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type Cell, sheetLimits, type Sheet} from '#lib/sheets'
+import {type Cell, type Sheet, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {readLargeTable, readTable, type TableRow} from '#lib/tables'
 import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
@@ -43,7 +43,9 @@ test('one unambiguous month-first date far down a column makes all earlier dates
 
 test('tables far down a sheet are read under their own headings, and no row between is lost', async (t) => {
   const turned = [headings, ...payments(150)].map((cells) => cells.toReversed())
-  const bytes = writeThirdPartyWorkbook(sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]))
+  const bytes = writeThirdPartyWorkbook(
+    sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]),
+  )
   const {rows} = await readPacked(bytes)
   const amounts = payments(150).map((cells) => String(cells[3]))
   t.deepEqual(

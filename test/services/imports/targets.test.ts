@@ -4,12 +4,12 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
 import {
+  buildAuditImportTarget,
   type ImportAnswers,
+  type ImportTarget,
   openQuestions,
   readTable,
   type TableForm,
-  type ImportTarget,
-  buildAuditImportTarget,
   unattendedImportAnswers,
 } from '#lib/tables'
 

@@ -3,7 +3,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import {fixedDateClock, type Refusal} from '#lib'
-import {runInWorker, extraRowAllowance} from '#lib/sheets'
+import {extraRowAllowance, runInWorker} from '#lib/sheets'
 import {maxLedgerRows} from '#modules/audit/analytics/ledger/ledger.ts'
 import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {parseTableFile} from '#services/imports'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {transact} from '#core'
-import {type JobRunner, jobs, scheduleJob, runJobs, startJobs} from '#services/jobs'
+import {type JobRunner, jobs, runJobs, scheduleJob, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, type Module, transact} from '#core'
 import {Refusal} from '#lib'
-import {type JobRunner, jobProgress, jobs, scheduleJob, runJobs} from '#services/jobs'
+import {type JobRunner, jobProgress, jobs, runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 

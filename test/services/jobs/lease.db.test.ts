@@ -3,7 +3,7 @@ import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase, transact} from '#core'
 import {newId} from '#lib'
-import {type JobRunner, jobs, scheduleJob, scheduleNightlyJobsNow, runJobs, startJobs} from '#services/jobs'
+import {type JobRunner, jobs, runJobs, scheduleJob, scheduleNightlyJobsNow, startJobs} from '#services/jobs'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {externalFindingInput} from '../../support/others.ts'
+import {externalFindingInput} from '../../support/external-findings.ts'
 import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {label: string; href: string}
@@ -15,7 +15,12 @@ async function threeFindings(t: ExecutionContext) {
     ['เงินยืม', 'สูง', '40,000', '30/4/2570'],
     ['ขาดใบเสร็จ', 'ต่ำ', '', '31/10/2570'],
   ] as const)
-    await postAccepted(t, office.auditor, `${list}/others`, externalFindingInput(office.agency, {title, severity, toReturn, dueOn}))
+    await postAccepted(
+      t,
+      office.auditor,
+      `${list}/others`,
+      externalFindingInput(office.agency, {title, severity, toReturn, dueOn}),
+    )
   return office
 }
 

@@ -7,15 +7,15 @@ import {markRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
-import {deleteMailForRecords, type Mail, listMailForRecord, queueMail, sendDueMail} from '#services/mail'
-import {startMailSender} from '#services/mail/keep-sending.ts'
-import {listDueMail, claimMail} from '#services/mail/outbox.store.ts'
+import {runJobs, scheduleJob} from '#services/jobs'
+import {deleteMailForRecords, listMailForRecord, type Mail, queueMail, sendDueMail} from '#services/mail'
+import {claimMail, listDueMail} from '#services/mail/outbox.store.ts'
+import {startMailSender} from '#services/mail/send-loop.ts'
 import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {setConfirmedEmail, advanceClockMinutes, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 const day = 24 * 60
@@ -31,7 +31,8 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
     transact(deps, caller, async (tx) => {
       for (const mail of mails) await queueMail(tx, deps, {...usual, ...mail})
     })
-  const fates = async () => (await listMailForRecord(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
+  const fates = async () =>
+    (await listMailForRecord(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
   const pieces = () => deps.db.selectFrom('mailPiece').select('bytes').execute()
   return {deps, smtp, accountId, caller, cookie, about, usual, queue, fates, pieces}
 }

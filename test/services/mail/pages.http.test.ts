@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {accountOfConfirmedAddress, type Mail, queueMail, sendDueMail} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {setConfirmedEmail, advanceClockMinutes, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, type ReceivedMail, setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
 
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})
@@ -18,7 +18,8 @@ async function office(t: ExecutionContext, demo = false) {
 }
 
 const tokenOf = (mail?: ReceivedMail) => new URL(mail?.links[0] ?? '').searchParams.get('token') ?? ''
-const confirm = (client: Client, mail?: ReceivedMail) => client.post('/account/mail/confirmation', {token: tokenOf(mail)})
+const confirm = (client: Client, mail?: ReceivedMail) =>
+  client.post('/account/mail/confirmation', {token: tokenOf(mail)})
 
 test('a new email address takes effect once its owner confirms the link, and the old address is notified', async (t) => {
   const {deps, id, he, admin} = await office(t)
@@ -100,7 +101,13 @@ test('the administrator sees who did not receive email and why, without the cont
   const seen = async () => {
     const {lead, unreached, withoutCount} = (await admin.getJson('/health/mail')).json()
     const check = (await admin.getJson('/health')).json().checks.find(({name}: {name: string}) => name === 'mail')
-    return {lead, unreached, withoutCount, ok: check.ok, tile: (await admin.get('/')).text.includes('ตรวจสอบอีเมลที่ส่งไม่สำเร็จ')}
+    return {
+      lead,
+      unreached,
+      withoutCount,
+      ok: check.ok,
+      tile: (await admin.get('/')).text.includes('ตรวจสอบอีเมลที่ส่งไม่สำเร็จ'),
+    }
   }
   const before = await seen()
   t.like(before, {ok: false, tile: false, withoutCount: 1})

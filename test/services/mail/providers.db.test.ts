@@ -10,7 +10,7 @@ import {acquireMailLease} from '#services/mail/lease.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {smtpErrorResponse, advanceClockMinutes, withMail} from '../../support/services/smtp.ts'
+import {advanceClockMinutes, smtpErrorResponse, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 
@@ -54,21 +54,28 @@ for (const [command, code, words, state, why] of refusals)
     t.like(await checkMailDelivery(deps), {ok: false, ...(state === 'waiting' && {message: {values: {why}}})})
   })
 
-once('emails that the server refuses to relay do not block others, and are sent once relaying is allowed', async (t) => {
-  let relays = false
-  const {deps, smtp, queue} = await office(t, {
-    onRcptTo: ({address}, _session, done) => done(relays || address.startsWith('n5') ? null : smtpErrorResponse(554, '5.7.1 No')),
-  })
-  await queue(6)
-  t.is((await smtp.deliver()).length, 1)
-  relays = true
-  advanceClockMinutes(deps, 1)
-  t.is((await smtp.deliver()).length, 5)
-})
+once(
+  'emails that the server refuses to relay do not block others, and are sent once relaying is allowed',
+  async (t) => {
+    let relays = false
+    const {deps, smtp, queue} = await office(t, {
+      onRcptTo: ({address}, _session, done) =>
+        done(relays || address.startsWith('n5') ? null : smtpErrorResponse(554, '5.7.1 No')),
+    })
+    await queue(6)
+    t.is((await smtp.deliver()).length, 1)
+    relays = true
+    advanceClockMinutes(deps, 1)
+    t.is((await smtp.deliver()).length, 5)
+  },
+)
 
 test('a rate-limited server gets its full quota of emails each minute, and is not contacted in between', async (t) => {
   let left = 0
-  const limit = smtpErrorResponse(421, '4.4.2 Message submission rate for this client has exceeded the configured limit')
+  const limit = smtpErrorResponse(
+    421,
+    '4.4.2 Message submission rate for this client has exceeded the configured limit',
+  )
   const {deps, smtp, queue} = await office(t, {onMailFrom: (_from, _session, done) => done(left-- > 0 ? null : limit)})
   await queue(20)
   for (let minute = 0; minute < 4; minute++) {
@@ -138,36 +145,42 @@ for (const grant of [
   {grant_type: 'client_credentials', scope: 'https://outlook.office365.com/.default'},
   {grant_type: 'refresh_token', refresh_token: '1//r'},
 ])
-  once(`an OAuth token obtained by ${grant.grant_type} is reused for all connections until it is rejected or expires`, async (t) => {
-    const {deps, smtp, queue, provider} = await officeWithOauth(t, grant.refresh_token)
-    await queue(4)
-    t.is(await sendDueMail(deps), 4)
-    t.deepEqual(provider.asked, [{client_id: 'id', client_secret: 's&cret', ...grant}])
-    Object.assign(provider, {valid: 'revoked', seconds: 30})
-    await queue()
-    await sendDueMail(deps)
-    advanceClockMinutes(deps, 1)
-    await sendDueMail(deps)
-    t.deepEqual([smtp.received.length, provider.asked.length], [5, 2])
-    await queue()
-    t.deepEqual([await sendDueMail(deps), provider.asked.length], [1, 3])
-  })
+  once(
+    `an OAuth token obtained by ${grant.grant_type} is reused for all connections until it is rejected or expires`,
+    async (t) => {
+      const {deps, smtp, queue, provider} = await officeWithOauth(t, grant.refresh_token)
+      await queue(4)
+      t.is(await sendDueMail(deps), 4)
+      t.deepEqual(provider.asked, [{client_id: 'id', client_secret: 's&cret', ...grant}])
+      Object.assign(provider, {valid: 'revoked', seconds: 30})
+      await queue()
+      await sendDueMail(deps)
+      advanceClockMinutes(deps, 1)
+      await sendDueMail(deps)
+      t.deepEqual([smtp.received.length, provider.asked.length], [5, 2])
+      await queue()
+      t.deepEqual([await sendDueMail(deps), provider.asked.length], [1, 3])
+    },
+  )
 
-once('if the OAuth token request fails, email stays queued, only the error code is stored, and no redirect is followed', async (t) => {
-  const {deps, queue, unsent, provider} = await officeWithOauth(t)
-  await queue()
-  for (const [status, body, code] of [
-    [401, '{"error":"invalid_client","error_description":"s&cret"}', 'invalid_client'],
-    [400, '{"error":"s&cret"}', null],
-    [502, '<html>', null],
-    [307, '', null],
-  ] as const) {
-    Object.assign(provider, {status, body})
-    await sendDueMail(deps)
-    t.deepEqual(await unsent(), [{state: 'waiting', why: 'token', answer: code}])
-    advanceClockMinutes(deps, 60)
-  }
-  t.is(provider.asked.length, 4)
-  provider.status = 200
-  t.is(await sendDueMail(deps), 1)
-})
+once(
+  'if the OAuth token request fails, email stays queued, only the error code is stored, and no redirect is followed',
+  async (t) => {
+    const {deps, queue, unsent, provider} = await officeWithOauth(t)
+    await queue()
+    for (const [status, body, code] of [
+      [401, '{"error":"invalid_client","error_description":"s&cret"}', 'invalid_client'],
+      [400, '{"error":"s&cret"}', null],
+      [502, '<html>', null],
+      [307, '', null],
+    ] as const) {
+      Object.assign(provider, {status, body})
+      await sendDueMail(deps)
+      t.deepEqual(await unsent(), [{state: 'waiting', why: 'token', answer: code}])
+      advanceClockMinutes(deps, 60)
+    }
+    t.is(provider.asked.length, 4)
+    provider.status = 200
+    t.is(await sendDueMail(deps), 1)
+  },
+)

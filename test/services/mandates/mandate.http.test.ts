@@ -6,7 +6,12 @@ import {htmlProblems} from '../../support/html.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {type ApprovalOffice, approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {
+  type ApprovalOffice,
+  approvalOffice,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
@@ -76,7 +81,10 @@ test('a delegate can be entered by name, and the form suggests only other office
   const own = await suggested(office.governor)
   t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
   t.notRegex(own.join(), /มานะ/)
-  t.regex(JSON.stringify((await readApprovalPage(office.governor, '/mandates/new')).form.fields.accountId.options), /มานะ/)
+  t.regex(
+    JSON.stringify((await readApprovalPage(office.governor, '/mandates/new')).form.fields.accountId.options),
+    /มานะ/,
+  )
   const record = (accountId = '') => office.governor.client.post('/mandates', order(office, clerk, {accountId}))
   t.regex((await record('ใจดี')).text, /ในวงเล็บ: .*นายมานะ ใจดี/)
   t.regex((await record('ไม่มี ตัวตน')).text, /ไม่พบบัญชี/)
@@ -247,6 +255,9 @@ test('ending a delegation order or a role before the date of a signature made un
   ] as const) {
     t.is((await signRequestOnScreen(office, signer, await office.proposed(), {outcome: 'approve'})).status, 303)
     t.is(await submitWithReason(client, path, {lastDay: '10/1/2570', orderNumber: '1/2570', confirmed: 'none'}), 409)
-    t.is(await submitWithReason(client, path, {lastDay: deps.clock.today(), orderNumber: '1/2570', confirmed: 'none'}), 303)
+    t.is(
+      await submitWithReason(client, path, {lastDay: deps.clock.today(), orderNumber: '1/2570', confirmed: 'none'}),
+      303,
+    )
   }
 })

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {type Module, transact} from '#core'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {defaultNoticePreferences} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
 import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
@@ -16,7 +16,8 @@ import {advanceClockMinutes, type ReceivedMail} from '../../support/services/smt
 import {taskSourceForAllUsers} from '../../support/tasks.ts'
 
 const site = 'https://mukda.example.go.th'
-const to = (mails: ReceivedMail[], {accountId}: {accountId: string}) => mails.filter(({rcpt}) => rcpt === testEmailAddress(accountId))
+const to = (mails: ReceivedMail[], {accountId}: {accountId: string}) =>
+  mails.filter(({rcpt}) => rcpt === testEmailAddress(accountId))
 const paths = (mail?: ReceivedMail) => mail?.links.map((link) => link.slice(site.length)).slice(0, -1)
 
 const task = (href: string, more: Partial<Task> = {}): Task => ({
@@ -69,7 +70,10 @@ test('a backlog of tasks produces one short email, even for a user with three ro
 
 test('each notification type is sent on its chosen schedule: immediately, the next morning, on Monday, or never', async (t) => {
   const {work, client, changed, morning} = await desk(t)
-  t.is((await client.post('/account/notices', {...defaultNoticePreferences, returned: 'week', asked: 'never'})).status, 303)
+  t.is(
+    (await client.post('/account/notices', {...defaultNoticePreferences, returned: 'week', asked: 'never'})).status,
+    303,
+  )
   const of = (notice: Task['notice'], key: string) =>
     task(`/${notice ?? 'other'}`, {...(notice && {notice}), label: {key}})
   work.tasks = [of('meeting', 'notice.for.meeting')]
@@ -194,7 +198,12 @@ test('members are notified of a meeting when its notice is sent, and again when 
   t.deepEqual(await told(), [])
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {...when, version: '1'})
   t.deepEqual(await told(), Array(3).fill('28 ม.ค. 2570'))
-  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {
+    ...when,
+    heldOn: '29/1/2570',
+    reason: 'ติดราชการ',
+    version: '2',
+  })
   t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'))
   const later = {heldOn: '29/1/2570', startsAt: '13:30', reason: 'ห้องไม่ว่าง', version: '3'}
   await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...when, ...later})

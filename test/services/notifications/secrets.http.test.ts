@@ -2,7 +2,7 @@
 // hidden.
 
 import test from 'ava'
-import {selectItemsToNotify, defaultNoticePreferences} from '#services/notifications/notice.ts'
+import {defaultNoticePreferences, selectItemsToNotify} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
 import {meetingCalledForToday} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
@@ -17,7 +17,8 @@ test('the administrator does not see failed emails about a docket that is sent f
   const docket = await reported()
   const {smtp, soon, morning} = await withNotices(t, deps)
   await morning('2027-01-15')
-  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) smtp.refuse.set(testEmailAddress(id), 550)
+  for (const {id} of await deps.db.selectFrom('account').select('id').execute())
+    smtp.refuse.set(testEmailAddress(id), 550)
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   await soon()
   await docket.sign()
@@ -30,13 +31,22 @@ test('the administrator does not see failed emails about a docket that is sent f
   t.true(mails.some(({rcpt}) => rcpt === testEmailAddress(secretary.accountId)))
 })
 
-quick(onceOf(test))('a user’s first notification email is marked secret if a secret task triggered it, although it summarises all tasks', (t) => {
-  const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
-  const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
-  const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
-  t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now']), {news: {length: 2}, secret: true})
-  t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now', 'day']), {news: {length: 2}, secret: false})
-})
+quick(onceOf(test))(
+  'a user’s first notification email is marked secret if a secret task triggered it, although it summarises all tasks',
+  (t) => {
+    const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
+    const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
+    const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
+    t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now']), {
+      news: {length: 2},
+      secret: true,
+    })
+    t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now', 'day']), {
+      news: {length: 2},
+      secret: false,
+    })
+  },
+)
 
 for (const [kind, shown] of [
   ['fact-finding', 0],

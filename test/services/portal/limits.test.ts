@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {createRateLimiter} from '#services/portal/allowance.ts'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
+import {createRateLimiter} from '#services/portal/rate-limiter.ts'
 import {shippedCalendar} from '#thai'
 
 test('a submission after closing time, at a weekend or on a holiday counts as received on the next working day', (t) => {

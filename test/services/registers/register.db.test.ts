@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {Refusal} from '#lib'
-import {recordOutsideNumber, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
+import {issueRegisterNumber, type RegisterNumberRequest, recordOutsideNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -73,7 +73,9 @@ test('the error for a used number does not name its document if the user may not
   const {deps, provinceId, hr, take} = await house(t)
   const on = '2027-01-04'
   const holder = {subject: 'Mandate', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV', label: 'ลับ', on}
-  await transact(deps, hr.caller, (tx) => issueRegisterNumber(tx, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
+  await transact(deps, hr.caller, (tx) =>
+    issueRegisterNumber(tx, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder),
+  )
   const again = await refusalOf(t, () => take(on, {manner: 'back-filled', number: 1, reason: 'ลืม'}))
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
@@ -129,7 +131,8 @@ test('a register’s starting number can be corrected up or down with a reason, 
   const next = async () => (await take('2027-01-05')).number
   await next()
   const [{href}] = (await client.getJson('/registers')).json().items
-  const settle = (lastNumber: string, reason = 'พิมพ์เลขผิด') => submitWithReason(client, `${href}/standing`, {lastNumber, reason})
+  const settle = (lastNumber: string, reason = 'พิมพ์เลขผิด') =>
+    submitWithReason(client, `${href}/standing`, {lastNumber, reason})
   const reserve = (count: string) => client.post(`${href}/reservations`, {count, label: 'งานพิธี'})
   t.true((await client.get(href)).text.includes(`${href}/standing`))
   t.is(await settle('20'), 303)

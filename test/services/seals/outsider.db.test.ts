@@ -5,7 +5,7 @@ import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {leafText, calculateLeavesRoot} from '#services/seals/leaves.ts'
+import {calculateLeavesRoot, leafText} from '#services/seals/leaves.ts'
 import {noPreviousSealHash, parseSealReference, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
 import {cleanLines, thaiDigits} from '#thai'
 import {onceOf} from '../../support/database.ts'
@@ -40,24 +40,27 @@ const changes: ((text: string) => string)[] = [
   (text) => `\ufeff${text}`,
 ]
 
-once('the verification page and the standalone verifier parse the same seal, however it was emailed, typed or saved', (t) => {
-  const property = fc.property(
-    fc.integer({min: 1, max: 99_999}).map(sealNumber),
-    fc.constantFrom<typeof sealText>(sealText, sealLine, (seal) => sealLine(seal).toUpperCase()),
-    fc.subarray(changes),
-    fc.constantFrom(...encodings),
-    fc.option(fc.nat(400), {freq: 2}),
-    (seal, write, chosen, encode, lostAt) => {
-      const written = [...write(seal)].filter((_, at) => at !== lostAt).join('')
-      const text = chosen.reduce((text, change) => change(text), written)
-      const onPage = parseSealReference(cleanLines(text))
-      if (lostAt === null) t.deepEqual(onPage, {number: seal.number, hash: sealHash(seal)}, text)
-      if (onPage) t.deepEqual(sealsIn(encode(text)), [{...onPage, number: String(onPage.number)}], text)
-      else t.throws(() => sealsIn(encode(text)), {instanceOf: SyntaxError}, text)
-    },
-  )
-  fc.assert(property, {seed: 2570, numRuns: 300})
-})
+once(
+  'the verification page and the standalone verifier parse the same seal, however it was emailed, typed or saved',
+  (t) => {
+    const property = fc.property(
+      fc.integer({min: 1, max: 99_999}).map(sealNumber),
+      fc.constantFrom<typeof sealText>(sealText, sealLine, (seal) => sealLine(seal).toUpperCase()),
+      fc.subarray(changes),
+      fc.constantFrom(...encodings),
+      fc.option(fc.nat(400), {freq: 2}),
+      (seal, write, chosen, encode, lostAt) => {
+        const written = [...write(seal)].filter((_, at) => at !== lostAt).join('')
+        const text = chosen.reduce((text, change) => change(text), written)
+        const onPage = parseSealReference(cleanLines(text))
+        if (lostAt === null) t.deepEqual(onPage, {number: seal.number, hash: sealHash(seal)}, text)
+        if (onPage) t.deepEqual(sealsIn(encode(text)), [{...onPage, number: String(onPage.number)}], text)
+        else t.throws(() => sealsIn(encode(text)), {instanceOf: SyntaxError}, text)
+      },
+    )
+    fc.assert(property, {seed: 2570, numRuns: 300})
+  },
+)
 
 const seal = sealText(sealNumber(1))
 const trail = [...leaves.map(leafText), seal].join('\n')

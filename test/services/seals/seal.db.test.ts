@@ -3,16 +3,23 @@ import {join} from 'node:path'
 import {mock} from 'node:test'
 import test from 'ava'
 import fc from 'fast-check'
-import {serialiseEvent, eventMac, hashPayload, openDatabase, transact} from '#core'
+import {eventMac, hashPayload, openDatabase, serialiseEvent, transact} from '#core'
 import {markRestoring, unmarkRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {wipeEventPayloads} from '#services/disposal'
-import {parseSealReference, retireSigningKeys, getCoveringSealLine, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {
+  getCoveringSealLine,
+  parseSealReference,
+  retireSigningKeys,
+  sealText,
+  sealTrail,
+  verifyTrail,
+} from '#services/seals'
 import {buildSealLeaf, calculateLeavesRoot} from '#services/seals/leaves.ts'
 import {merkleRoot} from '#services/seals/merkle.ts'
-import {startPeriodicSealing, sealLateEvents, sealEventsUntil} from '#services/seals/seal.actions.ts'
+import {sealEventsUntil, sealLateEvents, startPeriodicSealing} from '#services/seals/seal.actions.ts'
 import {newestSeal} from '#services/seals/seal.store.ts'
 import {noPreviousSealHash, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
 import {testDeps} from '../../support/app.ts'
@@ -20,7 +27,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {quick} from '../../support/marks.ts'
-import {dropTrailTriggers, recordTestEvents, createSealedTrail} from './support.ts'
+import {createSealedTrail, dropTrailTriggers, recordTestEvents} from './support.ts'
 
 const once = onceOf(test)
 const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
@@ -76,40 +83,46 @@ once(
   },
 )
 
-once('verification identifies tampered events even if the seals’ roots, chain and signatures were recreated with another key', async (t) => {
-  const {deps, alter, remove, problems} = await createSealedTrail(t)
-  const {db} = deps
-  await dropTrailTriggers(deps)
-  await alter(6, {actor: 'คนอื่น'})
-  await remove(12)
-  const forger = keysOf(randomBytes(32))
-  const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(buildSealLeaf)
-  let previous = noPreviousSealHash
-  for (const row of await db.selectFrom('trailSeal').selectAll().orderBy('number').execute()) {
-    const seal = signSeal(forger, {...row, previous, root: calculateLeavesRoot(leaves.splice(0, 5))})
-    await db.updateTable('trailSeal').set(seal).where('number', '=', row.number).execute()
-    previous = sealHash(seal)
-  }
-  t.deepEqual(await problems(), [
-    'seal-unknown 3',
-    'seal-unsigned 1',
-    'seal-unsigned 2',
-    'altered 6',
-    'seal-unsigned 3',
-    'removed 12',
-  ])
-})
+once(
+  'verification identifies tampered events even if the seals’ roots, chain and signatures were recreated with another key',
+  async (t) => {
+    const {deps, alter, remove, problems} = await createSealedTrail(t)
+    const {db} = deps
+    await dropTrailTriggers(deps)
+    await alter(6, {actor: 'คนอื่น'})
+    await remove(12)
+    const forger = keysOf(randomBytes(32))
+    const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(buildSealLeaf)
+    let previous = noPreviousSealHash
+    for (const row of await db.selectFrom('trailSeal').selectAll().orderBy('number').execute()) {
+      const seal = signSeal(forger, {...row, previous, root: calculateLeavesRoot(leaves.splice(0, 5))})
+      await db.updateTable('trailSeal').set(seal).where('number', '=', row.number).execute()
+      previous = sealHash(seal)
+    }
+    t.deepEqual(await problems(), [
+      'seal-unknown 3',
+      'seal-unsigned 1',
+      'seal-unsigned 2',
+      'altered 6',
+      'seal-unsigned 3',
+      'removed 12',
+    ])
+  },
+)
 
-once('if all seals are deleted and the trail is sealed again, only an externally kept seal reveals the deletion', async (t) => {
-  const {deps, alter, remove, problems} = await createSealedTrail(t)
-  await dropTrailTriggers(deps)
-  await alter(0, {actor: 'คนอื่น'})
-  await alter(6, {actor: 'คนอื่น', mac: null})
-  await remove(12)
-  await deps.db.deleteFrom('trailSeal').execute()
-  await sealTrail(deps)
-  t.deepEqual(await problems(), ['seal-unknown 3', 'forged 0', 'forged 6'])
-})
+once(
+  'if all seals are deleted and the trail is sealed again, only an externally kept seal reveals the deletion',
+  async (t) => {
+    const {deps, alter, remove, problems} = await createSealedTrail(t)
+    await dropTrailTriggers(deps)
+    await alter(0, {actor: 'คนอื่น'})
+    await alter(6, {actor: 'คนอื่น', mac: null})
+    await remove(12)
+    await deps.db.deleteFrom('trailSeal').execute()
+    await sealTrail(deps)
+    t.deepEqual(await problems(), ['seal-unknown 3', 'forged 0', 'forged 6'])
+  },
+)
 
 once('verification reports a seal that is altered, missing or has corrupted Merkle leaves', async (t) => {
   const {deps, remove, problems} = await createSealedTrail(t)
@@ -246,15 +259,18 @@ once('a running server seals the trail periodically', async (t) => {
   t.like(await newestSeal(deps.db), {events: 1}, 'the newest event waits for the next time')
 })
 
-quick(once)('the Merkle root matches the RFC 6962 test vectors and the standalone verifier’s top-down calculation', async (t) => {
-  const {treeHash} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
-  t.is(merkleRoot(['']), '6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d')
-  t.is(merkleRoot(['', '\x00', '\x10']), 'aeb6bcfe274b70a14fb067a5e5578264db0fa9b51af5e0ba159158f329e06e77')
-  for (let length = 0; length < 70; length++) {
-    const entries = Array.from({length}, (_, at) => String(at))
-    t.is(merkleRoot(entries), treeHash(entries).toString('hex'))
-  }
-})
+quick(once)(
+  'the Merkle root matches the RFC 6962 test vectors and the standalone verifier’s top-down calculation',
+  async (t) => {
+    const {treeHash} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
+    t.is(merkleRoot(['']), '6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d')
+    t.is(merkleRoot(['', '\x00', '\x10']), 'aeb6bcfe274b70a14fb067a5e5578264db0fa9b51af5e0ba159158f329e06e77')
+    for (let length = 0; length < 70; length++) {
+      const entries = Array.from({length}, (_, at) => String(at))
+      t.is(merkleRoot(entries), treeHash(entries).toString('hex'))
+    }
+  },
+)
 
 const fixedKeys = keysOf(Buffer.alloc(32, 7))
 const fixedEvent = {
@@ -269,7 +285,9 @@ const fixedEvent = {
   address: '::1',
   requestId: 'r',
 }
-const root = calculateLeavesRoot([buildSealLeaf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, serialiseEvent(fixedEvent))})])
+const root = calculateLeavesRoot([
+  buildSealLeaf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, serialiseEvent(fixedEvent))}),
+])
 const fixed = signSeal(fixedKeys, {
   number: 12,
   events: 1,
@@ -283,23 +301,29 @@ quick(once)('the seal format is stable: a fixed seal always has the same hash', 
   t.is(sealHash(fixed), 'f3820b8908dd7da1876c9cc269d9a8727e7c52895604967be3755f1253733296')
 })
 
-quick(once)('a seal is parsed however an email client wraps or quotes it, but does not match if a character differs', (t) => {
-  const reference = {number: 12, hash: sealHash(fixed)}
-  const text = sealText(fixed)
-  for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])
-    t.deepEqual(parseSealReference(form), reference)
-  for (const form of [
-    '',
-    sealLine(fixed).slice(0, -1),
-    `${sealLine(fixed)}0`,
-    text.slice(0, -2),
-    text + ' '.repeat(20_000),
-  ])
-    t.is(parseSealReference(form), null)
-  fc.assert(
-    fc.property(fc.nat(text.length - 2), (at) => {
-      t.deepEqual(parseSealReference(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
-      t.notDeepEqual(parseSealReference(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`), reference)
-    }),
-  )
-})
+quick(once)(
+  'a seal is parsed however an email client wraps or quotes it, but does not match if a character differs',
+  (t) => {
+    const reference = {number: 12, hash: sealHash(fixed)}
+    const text = sealText(fixed)
+    for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])
+      t.deepEqual(parseSealReference(form), reference)
+    for (const form of [
+      '',
+      sealLine(fixed).slice(0, -1),
+      `${sealLine(fixed)}0`,
+      text.slice(0, -2),
+      text + ' '.repeat(20_000),
+    ])
+      t.is(parseSealReference(form), null)
+    fc.assert(
+      fc.property(fc.nat(text.length - 2), (at) => {
+        t.deepEqual(parseSealReference(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
+        t.notDeepEqual(
+          parseSealReference(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`),
+          reference,
+        )
+      }),
+    )
+  },
+)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {parseSealReference} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'

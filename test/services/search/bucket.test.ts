@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {sortUniqueBuckets, packBuckets} from '#core/db/buckets.ts'
+import {packBuckets, sortUniqueBuckets} from '#core/db/buckets.ts'
 import {calculateSearchBucket, candidateBucketBatches} from '#services/search/bucket.ts'
 import {addDays} from '#thai'
 
@@ -17,10 +17,13 @@ test('search batches contain exactly the buckets in the date range that all trig
   fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
       // Each trigram has three index rows, numbered 0 to 2. The number 3 marks an entry without that trigram.
-      const bucketsOf = (some: typeof entries) => sortUniqueBuckets(Uint32Array.from(some, (it) => calculateSearchBucket(it.day, it.id)))
+      const bucketsOf = (some: typeof entries) =>
+        sortUniqueBuckets(Uint32Array.from(some, (it) => calculateSearchBucket(it.day, it.id)))
       const rowsOf = (trigram: number) =>
         [0, 1, 2].map((row) => packBuckets(bucketsOf(entries.filter(({lists}) => lists[trigram] === row))))
-      const lots = [...candidateBucketBatches([[rowsOf(0), rowsOf(1)], [rowsOf(2)]], from, to)].map((lot) => [...new Set(lot)])
+      const lots = [...candidateBucketBatches([[rowsOf(0), rowsOf(1)], [rowsOf(2)]], from, to)].map((lot) => [
+        ...new Set(lot),
+      ])
       const named = [0, 1, 2].map((trigram) => new Set(bucketsOf(entries.filter(({lists}) => lists[trigram] !== 3))))
       const within = [...bucketsOf(entries.filter((it) => it.day >= (from ?? '') && it.day <= to))]
       t.deepEqual(

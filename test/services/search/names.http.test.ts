@@ -6,7 +6,7 @@ import {auditOffice} from '../../support/audit/audit-office.ts'
 import {postAccepted} from '../../support/audit/audit-plans.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {searchResultUrls, buildSearchUrl, runSearchIndexJob} from '../../support/services/search.ts'
+import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'

@@ -1,7 +1,7 @@
 // Checks that the pages and forms that search offers to each user of the example province open for that user.
 import test from 'ava'
 import {langs, translator} from '#core'
-import {loadActorByUsername} from '#services/accounts/account-actor.ts'
+import {loadActorByUsername} from '#services/accounts/account/account-actor.ts'
 import {listNavEntries} from '#web'
 import {pages} from '../../../src/app/search-pages.ts'
 import {type Client, serve} from '../../support/app.ts'

@@ -9,7 +9,7 @@ import {searchText} from '#thai'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {searchResultUrls, runSearchIndexJob} from '../../support/services/search.ts'
+import {runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
 /** A searchable record. The expected result for a user is the first of `pages` that the user can open. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}
@@ -71,7 +71,8 @@ async function recordsIn(db: Reader): Promise<Known[]> {
     }
   for (const it of await all('certificate'))
     if (it.number) add('letters', [certificatePrintPath(it.id ?? '')], `${it.number}/${it.numberYear}`)
-  for (const it of await all('commissionLetter')) add('letters', [commissionLetterPath(it.id ?? '')], it.number, it.title)
+  for (const it of await all('commissionLetter'))
+    add('letters', [commissionLetterPath(it.id ?? '')], it.number, it.title)
   for (const it of await all('resolutionLetter'))
     if (it.letter) add('letters', [`/resolutions/${it.resolutionId}/letters/${it.id}/print`], it.letter)
   for (const it of await all('link')) if (it.letter) add('letters', [linkPath(it.id ?? '')], it.letter)

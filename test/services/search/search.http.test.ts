@@ -9,7 +9,7 @@ import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {searchResultUrls, buildSearchUrl, runSearchIndexJob} from '../../support/services/search.ts'
+import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
 onBoth(test)(
   'a finding is found by substrings in any typing variant, both before and after the nightly indexing',
@@ -53,9 +53,15 @@ test('the search index is updated in the record’s transaction: on change, issu
       (tx) => findings.change(tx, row, {title: 'ยางมะตอย'}),
     ),
   )
-  t.deepEqual([await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')], [[], [address]])
+  t.deepEqual(
+    [await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')],
+    [[], [address]],
+  )
   await writeFixture(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
-  t.deepEqual([await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')], [[address], []])
+  t.deepEqual(
+    [await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')],
+    [[address], []],
+  )
   t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [])
   await writeFixture(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
   t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
@@ -77,7 +83,10 @@ test('people can be found surname first or with a title, across pages, and by a 
     await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()
     await queueOfficialIndexUpdates(db, [{...row, searchText}])
   })
-  t.deepEqual([await searchResultUrls(hr.client, 'แก้วเก่า'), await searchResultUrls(auditor.client, 'แก้วเก่า')], [his, []])
+  t.deepEqual(
+    [await searchResultUrls(hr.client, 'แก้วเก่า'), await searchResultUrls(auditor.client, 'แก้วเก่า')],
+    [his, []],
+  )
   t.deepEqual(await searchResultUrls(auditor.client, 'ทองสุก'), his)
   for (let nth = 0; nth < 33; nth++)
     await insertTestOfficial(deps, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
@@ -109,7 +118,10 @@ test('a matter is found by its number but never by its petitioner, and redacted 
   const {deps, head, officer, contact, matter} = await centreOffice(t)
   const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
   await runSearchIndexJob(deps)
-  t.deepEqual([await searchResultUrls(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await searchResultUrls(officer, 'ฮฐฆฌ')], [[path], [path]])
+  t.deepEqual(
+    [await searchResultUrls(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await searchResultUrls(officer, 'ฮฐฆฌ')],
+    [[path], [path]],
+  )
   t.deepEqual([await searchResultUrls(head, 'บัวลา'), await searchResultUrls(contact, 'ฮฐฆฌ')], [[], []])
   t.is((await head.post(`${path}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
   t.deepEqual(await searchResultUrls(officer, 'ฮฐฆฌ'), [])

@@ -83,7 +83,10 @@ test('a whole year of holidays entered by the office replaces the built-in holid
 })
 
 quick(test)('each invalid line in a year’s holiday list is reported with its line number', (t) => {
-  const {days, problems} = parseHolidayYear('1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี', 2571)
+  const {days, problems} = parseHolidayYear(
+    '1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี',
+    2571,
+  )
   t.deepEqual(days, [
     {day: '2028-01-01', name: 'วันขึ้นปีใหม่'},
     {day: '2028-04-06', name: 'วันจักรี'},

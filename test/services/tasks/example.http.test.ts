@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {buildAccountActor} from '#services/accounts'
 import {listCalendarEntries} from '#services/calendar/feed.routes.ts'
-import {collectPendingNoticeItems} from '#services/notifications/waiting.ts'
-import {buildTaskQueue, collectTasks, type Task, filterActionableTasks} from '#services/tasks'
+import {collectPendingNoticeItems} from '#services/notifications/pending-items.ts'
+import {buildTaskQueue, collectTasks, filterActionableTasks, type Task} from '#services/tasks'
 import {addDays} from '#thai'
-import {listNavEntries, findNavEntry} from '#web'
+import {findNavEntry, listNavEntries} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -46,64 +46,75 @@ onceOf(test)('a task source returns no tasks for users whom its `concerns` check
   t.deepEqual(lost, [])
 })
 
-onceOf(test)('every user’s cached tasks equal the tasks read in a transaction, which bypasses the cache and the shared lookups', async (t) => {
-  const {deps, people} = await exampleAccounts(t)
-  for (const {name, caller} of people) {
-    const fresh = await deps.db.transaction().execute((db) => collectTasks({...deps, db}, caller))
-    t.deepEqual(await collectTasks(deps, caller), fresh, name)
-  }
-})
-
-onceOf(test)('for every user, the Today page, navigation, briefing, calendar and notifications show the same tasks', async (t) => {
-  const {deps, today, people} = await exampleAccounts(t)
-  const nobody = await serve(t, deps, {countsTasks: true})
-  const isLate = ({dueOn}: Task) => Boolean(dueOn && dueOn < today)
-  const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
-  let briefed = 0
-  for (const {name, caller} of people) {
-    const client = await signedInClient(deps, nobody, name)
-    const all = await collectTasks(deps, caller)
-    const work = filterActionableTasks(all)
-    const waiting = work.filter((task) => !isAhead(task))
-
-    const queued = buildTaskQueue(all, today).filter(({isCounted}) => isCounted)
-    const withEntry = queued.filter(({href}) => findNavEntry(href.replace(/[?#].*/, ''), listNavEntries(deps, caller)))
-    t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
-
-    const {toSign, first, queues, coming} = (await client.getJson('/')).json()
-    t.deepEqual(hrefs([toSign ?? [], rowsOf(first), rowsOf(queues)].flat()), hrefs(waiting), `Today of ${name}`)
-    t.true(new Set(hrefs(work.filter(isAhead))).isSubsetOf(new Set(hrefs(rowsOf(coming)))), `Today of ${name}`)
-
-    const {parts} = (await client.getJson('/monday?lang=en')).json()
-    if (parts) {
-      const own = parts.flatMap(({items}: {items: Row[]}) => items).find(({href}: Row) => href === '/#overdue')
-      t.is(own?.note ?? '0 in total', `${work.filter(isLate).length} in total`, `briefing of ${name}`)
-      briefed += work.filter(isLate).length
+onceOf(test)(
+  'every user’s cached tasks equal the tasks read in a transaction, which bypasses the cache and the shared lookups',
+  async (t) => {
+    const {deps, people} = await exampleAccounts(t)
+    for (const {name, caller} of people) {
+      const fresh = await deps.db.transaction().execute((db) => collectTasks({...deps, db}, caller))
+      t.deepEqual(await collectTasks(deps, caller), fresh, name)
     }
+  },
+)
 
-    const reminders = all.filter(({isReminder, notice}) => isReminder && notice !== 'none')
-    const notices = (await collectPendingNoticeItems(deps, caller)).filter(({kind}) => kind !== 'deadline')
-    t.is(total(notices), total([...work, ...reminders]), `notifications of ${name}`)
+onceOf(test)(
+  'for every user, the Today page, navigation, briefing, calendar and notifications show the same tasks',
+  async (t) => {
+    const {deps, today, people} = await exampleAccounts(t)
+    const nobody = await serve(t, deps, {countsTasks: true})
+    const isLate = ({dueOn}: Task) => Boolean(dueOn && dueOn < today)
+    const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
+    let briefed = 0
+    for (const {name, caller} of people) {
+      const client = await signedInClient(deps, nobody, name)
+      const all = await collectTasks(deps, caller)
+      const work = filterActionableTasks(all)
+      const waiting = work.filter((task) => !isAhead(task))
 
-    const entries = await listCalendarEntries(deps, caller, {from: '2000-01-01', to: addDays(today, 1000)})
-    const modules = deps.modules.filter(({discreet}) => !discreet)
-    const missing = filterActionableTasks(await collectTasks(deps, caller, {modules})).filter((task) => {
-      const {dueOn, secret, unlisted, hasCalendarEntry} = task
-      if (!dueOn || secret || unlisted) return false
-      if (hasCalendarEntry) return !entries.some(({day, lastDay = day}) => day <= dueOn && dueOn <= lastDay)
-      return !entries.some(({day, href}) => day === dueOn && (href === task.href || href === '/'))
-    })
-    const extra = entries.filter(({key, day}) => key.startsWith('task-') && !work.some(({dueOn}) => dueOn === day))
-    t.deepEqual([...missing, ...extra], [], `calendar of ${name}`)
-    t.notRegex(JSON.stringify(entries), /\/integrity|\/tort|link\.tile/, `calendar of ${name}`)
-  }
-  t.true(briefed > 0)
-})
+      const queued = buildTaskQueue(all, today).filter(({isCounted}) => isCounted)
+      const withEntry = queued.filter(({href}) =>
+        findNavEntry(href.replace(/[?#].*/, ''), listNavEntries(deps, caller)),
+      )
+      t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
 
-onceOf(test)('the notification keys of counts, single tasks and deadlines are unchanged from released versions', async (t) => {
-  const {deps, people} = await exampleAccounts(t)
-  const chief = people.find(({name}) => name === 'chief-auditor')
-  const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
-  for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', '26b154e9fe1246d9', 'd5b08407a8222ac8'])
-    t.true(keys.includes(released), released)
-})
+      const {toSign, first, queues, coming} = (await client.getJson('/')).json()
+      t.deepEqual(hrefs([toSign ?? [], rowsOf(first), rowsOf(queues)].flat()), hrefs(waiting), `Today of ${name}`)
+      t.true(new Set(hrefs(work.filter(isAhead))).isSubsetOf(new Set(hrefs(rowsOf(coming)))), `Today of ${name}`)
+
+      const {parts} = (await client.getJson('/monday?lang=en')).json()
+      if (parts) {
+        const own = parts.flatMap(({items}: {items: Row[]}) => items).find(({href}: Row) => href === '/#overdue')
+        t.is(own?.note ?? '0 in total', `${work.filter(isLate).length} in total`, `briefing of ${name}`)
+        briefed += work.filter(isLate).length
+      }
+
+      const reminders = all.filter(({isReminder, notice}) => isReminder && notice !== 'none')
+      const notices = (await collectPendingNoticeItems(deps, caller)).filter(({kind}) => kind !== 'deadline')
+      t.is(total(notices), total([...work, ...reminders]), `notifications of ${name}`)
+
+      const entries = await listCalendarEntries(deps, caller, {from: '2000-01-01', to: addDays(today, 1000)})
+      const modules = deps.modules.filter(({discreet}) => !discreet)
+      const missing = filterActionableTasks(await collectTasks(deps, caller, {modules})).filter((task) => {
+        const {dueOn, secret, unlisted, hasCalendarEntry} = task
+        if (!dueOn || secret || unlisted) return false
+        if (hasCalendarEntry) return !entries.some(({day, lastDay = day}) => day <= dueOn && dueOn <= lastDay)
+        return !entries.some(({day, href}) => day === dueOn && (href === task.href || href === '/'))
+      })
+      const extra = entries.filter(({key, day}) => key.startsWith('task-') && !work.some(({dueOn}) => dueOn === day))
+      t.deepEqual([...missing, ...extra], [], `calendar of ${name}`)
+      t.notRegex(JSON.stringify(entries), /\/integrity|\/tort|link\.tile/, `calendar of ${name}`)
+    }
+    t.true(briefed > 0)
+  },
+)
+
+onceOf(test)(
+  'the notification keys of counts, single tasks and deadlines are unchanged from released versions',
+  async (t) => {
+    const {deps, people} = await exampleAccounts(t)
+    const chief = people.find(({name}) => name === 'chief-auditor')
+    const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
+    for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', '26b154e9fe1246d9', 'd5b08407a8222ac8'])
+      t.true(keys.includes(released), released)
+  },
+)

@@ -3,7 +3,7 @@ import {pageText} from '../../support/audit/audit-figures.ts'
 import {addDays, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
 import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
 import {firstYear, type Office} from '../office.ts'
-import {type CompareValues, defineCheck, type RuleResultItem, findDutyReader} from './check.ts'
+import {type CompareValues, defineCheck, findDutyReader, type RuleResultItem} from './check.ts'
 
 const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].replaceAll(',', '') ?? 0)
 

@@ -2,10 +2,10 @@
 // request or job failed.
 import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
-import {isDutyBreached, expandFollowUpRounds} from '../model/law.ts'
+import {expandFollowUpRounds, isDutyBreached} from '../model/law.ts'
 import type {Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
-import {type CompareValues, defineCheck, type RuleResultItem, findDutyReader} from './check.ts'
+import {type CompareValues, defineCheck, findDutyReader, type RuleResultItem} from './check.ts'
 
 const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findDutyReader))
 

@@ -1,7 +1,7 @@
 // Checks that a person who has left a post can no longer read its pages or sign for it, and is not named in new
 // documents.
 import {plainText} from '../office.ts'
-import {defineCheck, createRecheckSchedule} from './check.ts'
+import {createRecheckSchedule, defineCheck} from './check.ts'
 
 const isRefusal = (status: number) => [401, 403, 404].includes(status)
 

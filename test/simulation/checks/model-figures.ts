@@ -1,5 +1,5 @@
 // Checks that each figure registered by a story is the same in Mukda as in the simulation's model.
-import {defineCheck, createRecheckSchedule} from './check.ts'
+import {createRecheckSchedule, defineCheck} from './check.ts'
 
 export const modelFiguresCheck = defineCheck({
   name: '7 model figures',

@@ -1,7 +1,7 @@
 // Checks that issued documents contain the recorded values and never change.
 import {hash} from 'node:crypto'
 import {plainText} from '../office.ts'
-import {defineCheck, createRecheckSchedule} from './check.ts'
+import {createRecheckSchedule, defineCheck} from './check.ts'
 
 /** Returns an excerpt of each text, starting shortly before their first difference. */
 function difference(one: string, other: string): [string, string] {

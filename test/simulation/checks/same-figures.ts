@@ -24,7 +24,10 @@ export const sameFiguresCheck = defineCheck({
       const ofAudit = await readAuditFigures(chiefAuditor, await office.client('governor'), today)
       // Reading the audit figures creates the draft annual report, so run the jobs that this has queued.
       await office.program.jobs()
-      for (const [name, places] of Object.entries({...ofAudit, ...(await readComplianceFigures(chiefAuditor, today))})) {
+      for (const [name, places] of Object.entries({
+        ...ofAudit,
+        ...(await readComplianceFigures(chiefAuditor, today)),
+      })) {
         const values = Object.values(places)
         compare(
           values.some(Boolean) ? 'figures' : 'figures of zero',

@@ -14,7 +14,11 @@ export const controlDuties = {
     dueOn: addDays(dayInFiscalYear(year, '09-30'), 90),
     reader: 'secretary',
   }),
-  plan: (year: number): Duty => ({rule: planRule, dueOn: addDays(dayInFiscalYear(year, '10-01'), 90), reader: 'secretary'}),
+  plan: (year: number): Duty => ({
+    rule: planRule,
+    dueOn: addDays(dayInFiscalYear(year, '10-01'), 90),
+    reader: 'secretary',
+  }),
   results: (year: number): Duty => ({rule: planRule, dueOn: dayInFiscalYear(year, '09-30'), reader: 'secretary'}),
 }
 

@@ -21,7 +21,8 @@ export const fiscalYearOf = (day: Day): number => partsOf(addMonths(day, 3))[0] 
  * Returns the date with the given month and day in a fiscal year. `dayInFiscalYear(2571, '10-01')` is that year's first
  * day.
  */
-export const dayInFiscalYear = (fiscalYear: number, date: string): Day => `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
+export const dayInFiscalYear = (fiscalYear: number, date: string): Day =>
+  `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
 
 /** Formats a date as users enter it, such as 1/10/2570. */
 export function formatTypedDay(day: Day): string {

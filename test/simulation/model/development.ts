@@ -46,7 +46,8 @@ export function countAppraisedForPlan({appraised}: OfficeModel, year: number): n
   const lastYear = appraised.get(year - 1)
   if (!lastYear) return appraised.get(year)?.size ?? 0
   const day = dayInFiscalYear(year, '10-01')
-  return [...lastYear].filter((person) => ('post' in person ? isServingOn(person, day) : isEmployedOn(person, day))).length
+  return [...lastYear].filter((person) => ('post' in person ? isServingOn(person, day) : isEmployedOn(person, day)))
+    .length
 }
 
 /** The classes of royal decorations, from lowest to highest. */
@@ -60,7 +61,12 @@ export type DecorationGrants = Map<string, number>
  * complete 60 days before 28 July. Assumes that the person has held one level since `recordsBegin`, the first date for
  * which the file shows a salary.
  */
-export function calculateDecorationClass(person: Person, grants: DecorationGrants, year: number, recordsBegin: Day): string | null {
+export function calculateDecorationClass(
+  person: Person,
+  grants: DecorationGrants,
+  year: number,
+  recordsBegin: Day,
+): string | null {
   const countedOn = addDays(dayInFiscalYear(year, '07-28'), -60)
   const hasFiveYearsSince = (day: Day) => addDays(addMonths(day, 60), -1) <= countedOn
   const hasHeldFiveYears = (name: string) => (grants.get(name) ?? year) + 5 <= year
@@ -73,5 +79,9 @@ export function calculateDecorationClass(person: Person, grants: DecorationGrant
     ชำนาญการพิเศษ: salary >= 58_390 && hasHeldFiveYears('ท.ช.') ? 'ป.ม.' : 'ท.ช.',
   }
   const reached = byLevel[posts[person.post].level] ?? ''
-  return [...grants.keys()].every((name) => modelDecorationClasses.indexOf(name) < modelDecorationClasses.indexOf(reached)) ? reached : null
+  return [...grants.keys()].every(
+    (name) => modelDecorationClasses.indexOf(name) < modelDecorationClasses.indexOf(reached),
+  )
+    ? reached
+    : null
 }

@@ -32,4 +32,7 @@ export function employeeVacation(employee: Employee, year: number): {carried: nu
   return {carried, left: 10 + carried - leaveInYear(employee, 'vacation', year)}
 }
 
-export const wageIncreaseDuty = (from: Day): Duty => ({rule: 'civil-service/employee-rise-ordered', dueOn: addDays(from, 90)})
+export const wageIncreaseDuty = (from: Day): Duty => ({
+  rule: 'civil-service/employee-rise-ordered',
+  dueOn: addDays(from, 90),
+})

@@ -69,17 +69,20 @@ const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
  * 60 and 90 days are Mukda's default settings, not law.
  */
 export const modelDuties = {
-  plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayInFiscalYear(year - 1, '09-30')),
+  plan: (year: number) =>
+    duty('comptroller-general/annual-plan-approved-in-september', dayInFiscalYear(year - 1, '09-30')),
   report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
   response: (issuedOn: Day) => duty('comptroller-general/finding-responded', addDays(issuedOn, 30)),
   followUp: (lastOn: Day) => duty(followUpRule, addDays(lastOn, 60)),
   action: (dueOn: Day) => duty('internal-auditors/agreed-action-on-time', dueOn),
-  annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayInFiscalYear(year, '09-30'), 90)),
+  annualReport: (year: number) =>
+    duty('comptroller-general/annual-report-made', addDays(dayInFiscalYear(year, '09-30'), 90)),
   increase: (from: Day) => duty('civil-service/pay-rise-ordered', addDays(from, 90)),
   appraisal: (endsOn: Day) => duty('civil-service/appraisal-round-held', addDays(endsOn, 60)),
   agreement: (year: number) =>
     duty('public-sector-development/agreement-made-yearly', addDays(dayInFiscalYear(year, '10-01'), 30)),
-  signing: (year: number) => duty('public-sector-development/agreement-complete', addDays(dayInFiscalYear(year, '10-01'), 30)),
+  signing: (year: number) =>
+    duty('public-sector-development/agreement-complete', addDays(dayInFiscalYear(year, '10-01'), 30)),
   factFinding: (takenUpOn: Day) => duty('civil-service/fact-finding-time', addDays(takenUpOn, 45)),
   reportUp: (decidedOn: Day) => duty('civil-service/decision-reported-up', addDays(decidedOn, 30)),
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),

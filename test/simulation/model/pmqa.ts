@@ -10,7 +10,12 @@ export const pmqaSubmissionDuty = (year: number): Duty => ({
 /** The answer to one PMQA item. `met` has the item's four check points: one basic, two advanced and one significant. */
 export type ModelPmqaAnswer = {code: string; met: [boolean, boolean, boolean, boolean]}
 
-export type ModelPmqaAssessment = {isListConfirmed: boolean; answers: ModelPmqaAnswer[]; typedScore?: number; assessorScore?: number}
+export type ModelPmqaAssessment = {
+  isListConfirmed: boolean
+  answers: ModelPmqaAnswer[]
+  typedScore?: number
+  assessorScore?: number
+}
 
 function scoreItem({met: [basic, first, second, significant]}: ModelPmqaAnswer): number {
   if (!basic) return 0
@@ -20,7 +25,12 @@ function scoreItem({met: [basic, first, second, significant]}: ModelPmqaAnswer):
 const mean = (scores: number[]) => scores.reduce((sum, score) => sum + score) / scores.length
 
 /** Returns the overall score, or null while the year has none. */
-export function expectedPmqaScore({isListConfirmed, answers, typedScore, assessorScore}: ModelPmqaAssessment): number | null {
+export function expectedPmqaScore({
+  isListConfirmed,
+  answers,
+  typedScore,
+  assessorScore,
+}: ModelPmqaAssessment): number | null {
   const categories = [...Map.groupBy(answers, ({code}) => code[0]).values()]
   const computed = isListConfirmed ? mean(categories.map((items) => mean(items.map(scoreItem)))) : null
   return assessorScore ?? typedScore ?? computed

@@ -15,7 +15,12 @@ export type DataRequest = {
  * A personal data breach. `hoursToNotice` is the time from when the office learned of the breach until it sent the
  * notification.
  */
-export type ModelDataBreach = {knownOn: Day; risk: 'none' | 'some' | 'high'; hoursToNotice: number; hasLateReason: boolean}
+export type ModelDataBreach = {
+  knownOn: Day
+  risk: 'none' | 'some' | 'high'
+  hoursToNotice: number
+  hasLateReason: boolean
+}
 
 export const dataRequestDuty = ({kind, receivedOn}: DataRequest): Duty => ({
   rule: `data-protection/${kind === 'erase' || kind === 'object' ? 'erasure-or-objection-answered' : 'access-in-30-days'}`,

@@ -26,7 +26,10 @@ async function sign(office: Office, agency: Agency, path: string) {
   const parties = [model.headOf(agency), 'governor'] as const
   const request = await office.fill('hr', `${path}/proposal`)
   for (const party of parties) await office.sign(party, request, 'sign')
-  const says = [...parties.map((post) => model.holder(post).name), ...agreementIndicatorInputs.map(({name = ''}) => name)]
+  const says = [
+    ...parties.map((post) => model.holder(post).name),
+    ...agreementIndicatorInputs.map(({name = ''}) => name),
+  ]
   await office.file('hr', `${path}/print`, says)
   office.note('agreement')
 }

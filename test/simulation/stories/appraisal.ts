@@ -3,9 +3,9 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {appraisalIndicatorInput, uniformLevelsInput} from '../../support/performance/appraisals.ts'
 import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, fiscalYearOf} from '../model/days.ts'
-import {modelDuties, isSalarySetByProvince} from '../model/law.ts'
+import {isSalarySetByProvince, modelDuties} from '../model/law.ts'
 import {isServingOn, type Person} from '../model/records.ts'
-import {type Office, listOptionValues, type StorySteps, buildCsvUpload, workDayAfter} from '../office.ts'
+import {buildCsvUpload, listOptionValues, type Office, type StorySteps, workDayAfter} from '../office.ts'
 import {findFileClerk} from './staff.ts'
 
 export type ScoresByPerson = Map<Person, number>
@@ -15,7 +15,9 @@ export type ScoresByPerson = Map<Person, number>
  * September.
  */
 export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): ScoresByPerson {
-  const people = model.people.filter((person) => isSalarySetByProvince(person) && isServingOn(person, addMonths(increaseFrom, -1)))
+  const people = model.people.filter(
+    (person) => isSalarySetByProvince(person) && isServingOn(person, addMonths(increaseFrom, -1)),
+  )
   return new Map(people.map((person) => [person, dice.pick([59, 60, 69, 70, 79, 80, 85, 89, 90, 97])]))
 }
 
@@ -76,7 +78,8 @@ export async function* playAppraisalRound(office: Office, dice: Dice, increaseFr
   model.matters.set(round, {title: '', list: '/appraisal', owners: () => ['hr']})
   model.matters.set(ofOfficer, {title: model.holder('officer').name, list, owners: () => ['chief']})
   model.matters.set(form, {title: accountant.name, list, owners: () => ['treasuryHead']})
-  const agree = (share: string) => office.fill('treasuryHead', `${share}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  const agree = (share: string) =>
+    office.fill('treasuryHead', `${share}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   for (const {href} of shares) await agree(href)
   model.pagesOfPost.push({post: 'treasuryHead', href: form}, {post: 'chief', href: ofOfficer})
 
@@ -94,9 +97,9 @@ export async function* playAppraisalRound(office: Office, dice: Dice, increaseFr
     const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)
     await office.recordPaper(clerk, preview, 'governor')
   }
-  const [committeeId = ''] = listOptionValues((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(
-    Boolean,
-  )
+  const [committeeId = ''] = listOptionValues(
+    (await office.read('hr', `${round}/screening`)).form.fields.committeeId,
+  ).filter(Boolean)
   await office.fill('hr', `${round}/screening`, {committeeId})
   await office.post('hr', `${round}/results`)
   await office.program.jobs()

@@ -10,7 +10,7 @@ import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {modelDuties} from '../model/law.ts'
 import {type Agency, isServingSince, type Person} from '../model/records.ts'
-import {type Fields, type Office, listOptionValues, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type Fields, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
 
 /** A running audit. `people` lists everyone who has taken part, and may therefore be named in its report. */

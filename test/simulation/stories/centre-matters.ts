@@ -1,7 +1,7 @@
 // Scenarios for matters of the Damrongtham centre, from receipt to closing.
 import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
-import {centreDuties, type MatterEvents, type CentreMatterStatus} from '../model/centre.ts'
+import {type CentreMatterStatus, centreDuties, type MatterEvents} from '../model/centre.ts'
 import {addDays, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type StorySteps, workDayAfter} from '../office.ts'
@@ -16,7 +16,12 @@ async function findNewestId({db}: Office, table: 'decision' | 'docket' | 'linkEn
 }
 
 /** Registers and triages a matter, and returns the actions that all scenarios share. */
-async function receiveMatter({office, register}: CentreStoryContext, title: string, topic: string, nature = 'complaint') {
+async function receiveMatter(
+  {office, register}: CentreStoryContext,
+  title: string,
+  topic: string,
+  nature = 'complaint',
+) {
   const {model, typedToday} = office
   const petitioner = {name: 'นางบัวลา ผาสุข', phone: '081-000-0012', petitionerKind: 'person'}
   const entry = {...petitioner, what: title, channel: 'จดหมาย', nature, named: ['nobody'], receivedOn: typedToday}

@@ -1,7 +1,7 @@
 // The Damrongtham centre works on several matters at a time, and reports each month and each year.
 import {centreDuties, countMattersInPeriod} from '../model/centre.ts'
 import {addDays, addMonths, type Day, dayInFiscalYear, fiscalYearOf} from '../model/days.ts'
-import {firstDay, firstYear, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {firstDay, firstYear, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {type CentreStoryContext, handOverToHr, joinTwoMatters, mediateDispute, referToAgency} from './centre-matters.ts'
 
 const reportsPath = '/damrongtham/reports'
@@ -18,7 +18,13 @@ const arrivals: Record<string, (centre: CentreStoryContext) => StorySteps> = {
 const findMonthEnd = (from: Day) => addDays(addMonths(from, 1), -1)
 
 /** Sends a report, whose figures must never change afterwards. Returns its closing balance. */
-async function sendReport({office, register}: CentreStoryContext, query: string, from: Day, until: Day, lastBalance: number) {
+async function sendReport(
+  {office, register}: CentreStoryContext,
+  query: string,
+  from: Day,
+  until: Day,
+  lastBalance: number,
+) {
   const total = countMattersInPeriod(register, from, until)
   const closingBalance = total.working + total.reported
   const differsFrom = total.carried === lastBalance ? null : lastBalance

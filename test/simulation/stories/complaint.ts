@@ -39,7 +39,15 @@ export const complaintStory: Story = async function* (office, dice, year) {
   yield dayInFiscalYear(year, dice.pick(['07-20', '08-20', '09-20']))
   const title = `${complaintInput.title}ในปี ${year}`
   const accused = model.holder(dice.pick(['accountant', 'engineer'])).name
-  const entry = {...complaintInput, ...namedComplainantInput, title, what: title, accused, channel: 'letter', receivedOn: office.typedToday}
+  const entry = {
+    ...complaintInput,
+    ...namedComplainantInput,
+    title,
+    what: title,
+    accused,
+    channel: 'letter',
+    receivedOn: office.typedToday,
+  }
   const docket = await office.post('hr', '/integrity/complaints/new', entry)
   const record: Complaint = {category: complaintInput.category, receivedOn: office.today}
   model.complaints.push(record)

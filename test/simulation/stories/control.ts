@@ -6,7 +6,7 @@ import {readLiveTables} from '../live-tables.ts'
 import {controlDuties, countWeaknesses, type Weakness} from '../model/control.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
-import {type Link, type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type Link, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 type Assessment = {agency: Agency; href: string; year: number}
 type Entry = Link & {facts: {value: string}[]; ways: Link[]}
@@ -116,7 +116,11 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   await office.sign('governor', request, 'sign')
   const open = reported.filter(({resolvedIn}) => !resolvedIn).map(({risk}) => risk)
   const missing = sent.length < called.length ? ['ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานพลังงาน'] : []
-  for (const [form, phrases] of Object.entries({1: [...open, ...missing], 4: [controlComponentsInput.monitoring], 5: open}))
+  for (const [form, phrases] of Object.entries({
+    1: [...open, ...missing],
+    4: [controlComponentsInput.monitoring],
+    5: open,
+  }))
     await office.file('secretary', `${report}/print/${form}`, [model.holder('governor').name, ...phrases])
 
   yield workDayAfter(office.today, dice.between(0, 1))

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import {decorationNames} from '#modules/personnel'
 import type {Dice} from '../dice.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
-import {calculateDecorationClass, modelDecorationClasses, type DecorationGrants} from '../model/development.ts'
+import {calculateDecorationClass, type DecorationGrants, modelDecorationClasses} from '../model/development.ts'
 import type {Person} from '../model/records.ts'
-import {type Fields, firstDay, type Office, type StorySteps, type Story, buildCsvUpload} from '../office.ts'
+import {buildCsvUpload, type Fields, firstDay, type Office, type Story, type StorySteps} from '../office.ts'
 import {approveDocument} from './development.ts'
 
 type Row = {id: string; cells: {text: string}[]}

@@ -3,7 +3,7 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Dice} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {calculateDevelopmentReport, countAppraisedForPlan, type DevelopmentYear} from '../model/development.ts'
-import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 const root = '/duties/development'
 const title = 'การวิเคราะห์ข้อมูล'

@@ -6,17 +6,24 @@ import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
 import {addDays, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
-import {contractEnd, currentWage, employeeVacation, isEmployedOn, maxWages, wageIncreaseDuty} from '../model/employees.ts'
+import {
+  contractEnd,
+  currentWage,
+  employeeVacation,
+  isEmployedOn,
+  maxWages,
+  wageIncreaseDuty,
+} from '../model/employees.ts'
 import {leaveInYear} from '../model/law.ts'
 import type {Agency, Employee} from '../model/records.ts'
 import {
+  buildCsvUpload,
   firstYear,
   type Link,
   type Office,
   plainText,
-  type StorySteps,
   type Story,
-  buildCsvUpload,
+  type StorySteps,
   workDayAfter,
 } from '../office.ts'
 import {announceRound} from './appraisal.ts'
@@ -163,7 +170,12 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
   const scores = staff.map((employee) => ({employee, first: dice.between(60, 99), second: dice.between(60, 99)}))
   const rows = scores.map(({employee, first, second}) => `${employee.name},${first},${second}`)
-  await office.post('hr', `${round}/scores`, {doneOn: office.typedToday}, buildCsvUpload(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]))
+  await office.post(
+    'hr',
+    `${round}/scores`,
+    {doneOn: office.typedToday},
+    buildCsvUpload(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]),
+  )
   for (const employee of staff) model.appraised.getOrInsert(year, new Set()).add(employee)
 
   yield workDayAfter(office.today, dice.chance(0.2) ? 8 : 2)
@@ -171,7 +183,11 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes'})
   // The best rate stays within the budget of four percent after rounding.
   const best = dice.between(300, 390)
-  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({grade, minScore, rate: best - 45 * at}))
+  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({
+    grade,
+    minScore,
+    rate: best - 45 * at,
+  }))
   const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-${staffKind}-${grade}`, String(rate / 100)]))
   for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
   await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})

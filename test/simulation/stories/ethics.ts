@@ -1,8 +1,8 @@
 // A year of ethics: a signed plan, activities that are held, cancelled or forgotten, and the report after 30 September.
 import type {Dice} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
-import {type ModelEthicsActivity, ethicsReportDuty, expectedEthicsReport} from '../model/ethics.ts'
-import {firstYear, type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {ethicsReportDuty, expectedEthicsReport, type ModelEthicsActivity} from '../model/ethics.ts'
+import {firstYear, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 /**
  * A year of the ethics programme. `page` is the year's page, and `forms` is the base path of its forms and documents.
@@ -25,12 +25,19 @@ async function* approve(office: Office, document: string, says: string[]): Story
 
 async function* followPlan(office: Office, dice: Dice, {year, page, forms, activities}: Year): StorySteps {
   for (const {date, ...fields} of programme)
-    await office.post('officer', `${forms}/planned`, {...fields, plannedOn: formatTypedDay(dayInFiscalYear(year, date))})
+    await office.post('officer', `${forms}/planned`, {
+      ...fields,
+      plannedOn: formatTypedDay(dayInFiscalYear(year, date)),
+    })
   if (dice.chance(0.5)) {
     await office.sign('governor', await office.propose('hr', `${forms}/plan`, {proposedOn: office.typedToday}))
     await office.post('hr', `${forms}/plan/amendment`, {reason: 'เพิ่มกิจกรรม'})
     const title = 'เสวนาผลประโยชน์ทับซ้อน'
-    await office.post('officer', `${forms}/planned`, {kind: 'activity', title, plannedOn: formatTypedDay(dayInFiscalYear(year, '09-30'))})
+    await office.post('officer', `${forms}/planned`, {
+      kind: 'activity',
+      title,
+      plannedOn: formatTypedDay(dayInFiscalYear(year, '09-30')),
+    })
     activities.push({title, isPlanned: true})
     office.note('amended ethics plan')
   }

@@ -4,7 +4,7 @@ import {yasothonSetupInput} from '../../support/new-office.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
 import {type Post, posts, type Unit, units} from '../model/records.ts'
-import {firstDay, type Office, buildCsvUpload} from '../office.ts'
+import {buildCsvUpload, firstDay, type Office} from '../office.ts'
 import {addAccount, addPersonnelFile, confirmRoles, grantRole, newPerson} from './staff.ts'
 
 const unitTable = [

@@ -44,7 +44,11 @@ export const planImprovement = (office: Office, {href}: Recommendation) =>
     plannedOn: office.typedToday,
   })
 
-export async function markDuplicateRecommendation(office: Office, duplicate: Recommendation, original: Recommendation): Promise<void> {
+export async function markDuplicateRecommendation(
+  office: Office,
+  duplicate: Recommendation,
+  original: Recommendation,
+): Promise<void> {
   await office.fill('chiefAuditor', `${duplicate.href}/sameness`, {
     sameAsId: idFromPath(original.href),
     onDay: office.typedToday,

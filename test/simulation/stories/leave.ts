@@ -1,9 +1,18 @@
 // Simulates leave that is requested on screen, or recorded late from paper and sometimes mistyped.
 import type {Dice} from '../dice.ts'
-import {addDays, addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay, workingDays} from '../model/days.ts'
+import {
+  addDays,
+  addMonths,
+  type Day,
+  dayInFiscalYear,
+  fiscalYearOf,
+  formatPrintedDay,
+  formatTypedDay,
+  workingDays,
+} from '../model/days.ts'
 import {leaveInYear, vacationLeft} from '../model/law.ts'
 import {isServingOn, type Leave, type Person} from '../model/records.ts'
-import {firstYear, type Office, listOptionValues, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {firstYear, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {recordCarriedVacation} from './staff.ts'
 
 const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
@@ -67,7 +76,11 @@ async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' 
   model.matters.delete(request)
   person.leaves.push(leave)
   person.leaveAsked = null
-  await office.file('hr', `${request}/print`, [person.name, formatPrintedDay(leave.from), model.holder(approver()).name])
+  await office.file('hr', `${request}/print`, [
+    person.name,
+    formatPrintedDay(leave.from),
+    model.holder(approver()).name,
+  ])
   office.note('leave')
 }
 

@@ -112,7 +112,11 @@ async function* followUp(office: Office, dice: Dice, item: string): StorySteps {
     .where('id', '=', office.unitIds[agency])
     .executeTakeFirstOrThrow()
   const title = 'สำรวจครุภัณฑ์ที่ชำรุด'
-  await office.post('secretary', `${item}/tasks`, {what: title, who: name, dueOn: formatTypedDay(addMonths(office.today, 2))})
+  await office.post('secretary', `${item}/tasks`, {
+    what: title,
+    who: name,
+    dueOn: formatTypedDay(addMonths(office.today, 2)),
+  })
   const task = (await office.read('secretary', item)).decision.tasks.at(-1).href
   model.matters.set(task, {title, owners: () => [model.headOf(agency)]})
   const meeting = item.replace(/\/items.*/, '')

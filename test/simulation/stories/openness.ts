@@ -5,8 +5,23 @@ import {complaintInput} from '../../support/integrity/complaints.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import type {Dice} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
-import {countStaffTransfers, countPublicComplaints, countRetirements, disclosureDuty, giftPolicyDuty} from '../model/openness.ts'
-import {firstDay, firstYear, type Link, type Office, listOptionValues, type Story, buildCsvUpload, workDayAfter} from '../office.ts'
+import {
+  countPublicComplaints,
+  countRetirements,
+  countStaffTransfers,
+  disclosureDuty,
+  giftPolicyDuty,
+} from '../model/openness.ts'
+import {
+  buildCsvUpload,
+  firstDay,
+  firstYear,
+  type Link,
+  listOptionValues,
+  type Office,
+  type Story,
+  workDayAfter,
+} from '../office.ts'
 import {takeDocketStep} from './complaint.ts'
 
 /**
@@ -149,7 +164,12 @@ export const disclosureStory: Story = async function* (office, dice, year) {
   await (dice.chance(0.5) ? publishWithMistypedDate(office, items.contact, year) : publishLink(office, items.contact))
 
   // The last item holds the policy and last year's report of gifts. It is sometimes forgotten until the year has ended.
-  yield dice.pick([dayInFiscalYear(year, '04-20'), dayInFiscalYear(year, '05-20'), dayInFiscalYear(year, '09-20'), dayInFiscalYear(year + 1, '10-20')])
+  yield dice.pick([
+    dayInFiscalYear(year, '04-20'),
+    dayInFiscalYear(year, '05-20'),
+    dayInFiscalYear(year, '09-20'),
+    dayInFiscalYear(year + 1, '10-20'),
+  ])
   await publishGenerated(office, yearPath, [items.gifts])
   giftDuty.doneOn = office.today
   listDuty.doneOn = office.today

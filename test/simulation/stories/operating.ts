@@ -1,5 +1,5 @@
 // The administrator's year: next year's holidays, a restart, perhaps a restore.
-import {dayInFiscalYear, listModelHolidays, formatTypedDay} from '../model/days.ts'
+import {dayInFiscalYear, formatTypedDay, listModelHolidays} from '../model/days.ts'
 import {type Story, workDayAfter} from '../office.ts'
 
 export const administratorStory: Story = async function* (office, dice, year) {

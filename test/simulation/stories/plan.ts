@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict'
 import {idFromPath, planItemInput} from '../../support/audit/audit-plans.ts'
-import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
+import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
 import {acceptScheduleInput} from '../../support/audit/schedule.ts'
 import type {Dice} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
@@ -28,8 +28,14 @@ async function typePlan(office: Office, year: string): Promise<Draft> {
   for (const {title, agency, months} of plannedAuditTopics) {
     const agencyId = office.unitIds[agency]
     const auditable = await office.post('auditor', '/audit/universe', auditableInput(agencyId, {year, name: title}))
-    for (const who of ['chiefAuditor', 'auditor'] as const) await office.post(who, `${auditable}/risk`, riskScoreInput('3'))
-    items.push(planItemInput({agency: agencyId, auditors}, {what: title, auditableId: idFromPath(auditable), months: [...months]}))
+    for (const who of ['chiefAuditor', 'auditor'] as const)
+      await office.post(who, `${auditable}/risk`, riskScoreInput('3'))
+    items.push(
+      planItemInput(
+        {agency: agencyId, auditors},
+        {what: title, auditableId: idFromPath(auditable), months: [...months]},
+      ),
+    )
   }
   await conclude(office, year)
   const plan = await office.post('auditor', '/audit/plans', {year})
@@ -140,13 +146,20 @@ export const auditPlanStory: Story = async function* (office, dice, year) {
     authors,
   )
   await office.file('chiefAuditor', `${request}/print`, [model.holder('governor').name], authors)
-  office.expectText(`approval of the plan of ${year}`, 'chiefAuditor', `${request}/print`, [formatPrintedDay(office.today)])
+  office.expectText(`approval of the plan of ${year}`, 'chiefAuditor', `${request}/print`, [
+    formatPrintedDay(office.today),
+  ])
   office.note('plan')
   yield dayInFiscalYear(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
   const proposed = await office.read('chiefAuditor', proposal)
   if (proposed.items.length > 0) await office.post('chiefAuditor', proposal, acceptScheduleInput(proposed))
-  else assert.deepEqual([...proposed.unfit, ...(await listUnstartedAudits(office))], [], 'audits wait, but no days are proposed')
+  else
+    assert.deepEqual(
+      [...proposed.unfit, ...(await listUnstartedAudits(office))],
+      [],
+      'audits wait, but no days are proposed',
+    )
   for (const {id, title} of await listUnstartedAudits(office))
     model.matters.set(`/audit/engagements/${id}`, {
       title,

@@ -1,8 +1,22 @@
 // The PMQA self-assessment: answered in September, submitted in the new fiscal year, and scored weeks afterwards.
 import type {Dice} from '../dice.ts'
 import {dayInFiscalYear} from '../model/days.ts'
-import {type ModelPmqaAnswer, type ModelPmqaAssessment, expectedPmqaOutcomes, expectedPmqaScore, pmqaSubmissionDuty} from '../model/pmqa.ts'
-import {firstYear, type Link, type Office, listOptionValues, type Story, buildCsvUpload, workDayAfter} from '../office.ts'
+import {
+  expectedPmqaOutcomes,
+  expectedPmqaScore,
+  type ModelPmqaAnswer,
+  type ModelPmqaAssessment,
+  pmqaSubmissionDuty,
+} from '../model/pmqa.ts'
+import {
+  buildCsvUpload,
+  firstYear,
+  type Link,
+  listOptionValues,
+  type Office,
+  type Story,
+  workDayAfter,
+} from '../office.ts'
 
 /** The PMQA items that the office imports, as CSV rows. The list is short, because each item costs four requests. */
 const list = [
@@ -55,7 +69,8 @@ export const pmqaStory: Story = async function* (office, dice, dueYear) {
   const duty = model.owe(pmqaSubmissionDuty(year))
   yield dayInFiscalYear(year, '09-10')
   const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
-  if (dueYear === firstYear) await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, buildCsvUpload(list)))
+  if (dueYear === firstYear)
+    await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, buildCsvUpload(list)))
   // The item list is confirmed only in alternate years, so that every run has both a calculated and a manually entered
   // score.
   const isListConfirmed = year % 2 === 0

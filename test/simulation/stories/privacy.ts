@@ -3,15 +3,15 @@ import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
 import {addDays, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {
-  dataRequestDuty,
-  type ModelDataBreach,
+  breachNoticeDuty,
   countBreaches,
   countRequests,
   type DataRequest,
-  breachNoticeDuty,
+  dataRequestDuty,
+  type ModelDataBreach,
   requestKinds,
 } from '../model/privacy.ts'
-import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 const privacyPath = '/duties/privacy'
 const holdsPath = `${privacyPath}/holds`
@@ -54,7 +54,10 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
   yield workDayAfter(office.today, dice.pick([2, 2, 3, 5]))
   if (dice.chance(0.3)) {
     request.receivedOn = addDays(receivedOn, -dice.between(1, 12))
-    await office.fill('secretary', `${href}/receipt`, {receivedOn: formatTypedDay(request.receivedOn), reason: 'พิมพ์วันที่ผิด'})
+    await office.fill('secretary', `${href}/receipt`, {
+      receivedOn: formatTypedDay(request.receivedOn),
+      reason: 'พิมพ์วันที่ผิด',
+    })
     duty.dueOn = dataRequestDuty(request).dueOn
     office.note('corrected data request')
   }

@@ -2,14 +2,22 @@
 import assert from 'node:assert/strict'
 import {scan} from '../../support/audit/audit-paper.ts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
-import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import type {Dice} from '../dice.ts'
 import {trackYearlyDuty} from '../model/audit-unit.ts'
 import {addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {calculateQualityPercent, externalAssessmentDuty, improvementPlanDuty} from '../model/quality.ts'
 import type {Person} from '../model/records.ts'
-import {type Fields, firstYear, type Office, type StorySteps, type Story, type StoryActor, workDayAfter} from '../office.ts'
+import {
+  type Fields,
+  firstYear,
+  type Office,
+  type Story,
+  type StoryActor,
+  type StorySteps,
+  workDayAfter,
+} from '../office.ts'
 import {pickYearlyDay} from './audit-unit.ts'
 import {
   followUpImprovements,
@@ -74,7 +82,12 @@ async function* reportToGovernor(
   await office.sign('governor', request, 'note')
   await office.file('chiefAuditor', `${path}/print`, phrases, scorers)
   office.expectText(`report of the ${name}`, 'chiefAuditor', `${path}/print`, phrases)
-  office.expectText(`dates of the ${name}`, 'chiefAuditor', `${request}/print`, [proposedOn, notedOn].map(formatPrintedDay))
+  office.expectText(
+    `dates of the ${name}`,
+    'chiefAuditor',
+    `${request}/print`,
+    [proposedOn, notedOn].map(formatPrintedDay),
+  )
 }
 
 async function* assessYearly(office: Office, dice: Dice, recordReport: RecordReport): StorySteps {
@@ -153,7 +166,11 @@ async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name:
   await office.post(
     'chiefAuditor',
     `${path}/assessors`,
-    assessorAppointmentInput(idFromPath(entry), {accountName, fromDay: office.typedToday, toDay: formatTypedDay(addMonths(completedOn, 3))}),
+    assessorAppointmentInput(idFromPath(entry), {
+      accountName,
+      fromDay: office.typedToday,
+      toDay: formatTypedDay(addMonths(completedOn, 3)),
+    }),
   )
   await office.fill('chiefAuditor', `${path}/start`, {startsOn: office.typedToday})
   const percent = await scorePractices(office, dice, peer, path)

@@ -4,7 +4,7 @@ import {readLiveTables} from '../live-tables.ts'
 import {controlDuties} from '../model/control.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {isDutyBreached} from '../model/law.ts'
-import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {readControlEntries} from './control.ts'
 
 type Risk = {name: string; likelihood: number; impact: number}

@@ -10,14 +10,14 @@ import type {Person} from '../model/records.ts'
 import {
   firstYear,
   type Link,
-  type Office,
   listOptionValues,
+  type Office,
   plainText,
-  type StorySteps,
   type Story,
+  type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {playAppraisalRound, drawScores, type ScoresByPerson, buildScoreUploads} from './appraisal.ts'
+import {buildScoreUploads, drawScores, playAppraisalRound, type ScoresByPerson} from './appraisal.ts'
 import {recordLeave, workingDayPeriod} from './leave.ts'
 import {recordOrder} from './staff.ts'
 
@@ -39,13 +39,18 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-officials`})
   model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: round}, {post: 'governor', href: round})
-  if (!appraised) for (const {clerk, file} of buildScoreUploads(scores)) await office.post(clerk, `${round}/scores`, {}, file)
+  if (!appraised)
+    for (const {clerk, file} of buildScoreUploads(scores)) await office.post(clerk, `${round}/scores`, {}, file)
   yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   // The top rate stays within the budget, even if everyone in a pool has the upper base and the best rating.
   const best = dice.between(180, 230)
-  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({grade, minScore, rate: best - 27 * at}))
+  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({
+    grade,
+    minScore,
+    rate: best - 27 * at,
+  }))
   const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-วิชาการ-${grade}`, String(rate / 100)]))
   for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
   await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})
@@ -59,7 +64,9 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
       read: async () => (await office.read('hr', `/personnel/officials/${person.officialId}`)).values.salary / 100,
       expected: () => salaryOn(person, office.today),
     })
-  office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [formatPrintedDay(office.today)])
+  office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [
+    formatPrintedDay(office.today),
+  ])
   const unnamed = new Set(scores.keys())
   for (const {href} of orders as Link[]) {
     const text = await office.text('hr', `${href}/print`)

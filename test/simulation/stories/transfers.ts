@@ -7,14 +7,22 @@ import {isServingOn, type Person, type Post, posts} from '../model/records.ts'
 import {
   type Fields,
   firstYear,
-  type Office,
   listOptionValues,
+  type Office,
   plainText,
-  type StorySteps,
   type Story,
+  type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {addAccount, addPersonnelFile, recordCarriedVacation, confirmRoles, grantRole, newPerson, recordOrder} from './staff.ts'
+import {
+  addAccount,
+  addPersonnelFile,
+  confirmRoles,
+  grantRole,
+  newPerson,
+  recordCarriedVacation,
+  recordOrder,
+} from './staff.ts'
 
 const otherOffice = 'จังหวัดนครพนม'
 const overseers = ['governor', 'chiefAuditor', 'hr'] as const
@@ -108,7 +116,8 @@ const noLeave = {leaveDays: '0', leaveTimes: '0', lateTimes: '0', unexcusedDays:
 
 export const transfersStory: Story = async function* (office, dice, year) {
   const others = ['auditor', 'secretary', 'treasuryHead', 'centreHead'] as const
-  if (dice.chance(0.4)) yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayInFiscalYear(year, '02-01'))
+  if (dice.chance(0.4))
+    yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayInFiscalYear(year, '02-01'))
   const leaving: Post[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
   yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayInFiscalYear(year + 1, '10-01'))
 }

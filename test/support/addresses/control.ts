@@ -6,7 +6,8 @@ const heads: TestAccountName[] = ['unit-head', 'head-of-office']
 const oversees: TestAccountName[] = [...keeps, ...audits, 'governor', 'deputy-governor', 'head-of-office']
 const all: TestAccountName[] = [...oversees, 'unit-head']
 
-const pages = (may: RouteAccess, ...paths: string[]) => paths.map((path) => [`GET /duties/control${path}`, may] as const)
+const pages = (may: RouteAccess, ...paths: string[]) =>
+  paths.map((path) => [`GET /duties/control${path}`, may] as const)
 const forms = (may: RouteAccess, under: string, ...paths: string[]) =>
   paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} /duties/control/${under}/${path}`, may] as const))
 

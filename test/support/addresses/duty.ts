@@ -19,12 +19,20 @@ export const dutyAddresses: Record<string, RouteAccess> = {
   'GET /duties/years/:id': dutyReaderAccounts,
   'GET /duties/years/:id/print': dutyReaderAccounts,
   ...buildFormAccess('/duties/years', ['new'], dutyEditorAccounts),
-  ...buildFormAccess('/duties/years/:id', ['owners', 'list', 'item', 'closing', 'reopening', 'removal'], dutyEditorAccounts),
+  ...buildFormAccess(
+    '/duties/years/:id',
+    ['owners', 'list', 'item', 'closing', 'reopening', 'removal'],
+    dutyEditorAccounts,
+  ),
   ...buildFormAccess('/duties/years/:id', ['workbook', 'workbook/:table', 'source'], dutyEditorAccounts),
   'GET /duties/years/:id/workbook/example.xlsx': dutyEditorAccounts,
   // Any user can be the owner of an item.
   'GET /duties/items/:id': 'everybody',
   'GET /duties/evidence/:id': 'everybody',
-  ...buildFormAccess('/duties/items/:id', ['answer', 'file', 'link', 'page', 'reopening', 'withdrawal/:evidence'], 'everybody'),
+  ...buildFormAccess(
+    '/duties/items/:id',
+    ['answer', 'file', 'link', 'page', 'reopening', 'withdrawal/:evidence'],
+    'everybody',
+  ),
   ...buildFormAccess('/duties/items/:id', ['edit', 'waiver', 'wording', 'removal'], dutyEditorAccounts),
 }

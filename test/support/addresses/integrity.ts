@@ -3,7 +3,14 @@ import type {RouteAccess} from '../addresses.ts'
 /** Access to these routes is decided per docket, and is tested in `test/modules/integrity`. */
 const byDocket: RouteAccess = 'everybody'
 
-const hasLists: RouteAccess = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
+const hasLists: RouteAccess = [
+  'hr-head',
+  'hr-officer',
+  'head-of-office',
+  'deputy-governor',
+  'governor',
+  'chief-auditor',
+]
 
 const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies RouteAccess
 const counts: RouteAccess = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
@@ -56,7 +63,6 @@ export const integrityAddresses: Record<string, RouteAccess> = {
   ...form('/integrity/dockets/:id/bars/new'),
   ...form('/integrity/dockets/:id/bars/:row/lifting'),
   ...form('/integrity/dockets/:id/recusal'),
-
 
   // Disciplinary inquiries.
   'GET /integrity/dockets/:id/order-receipt': byDocket,

@@ -2,7 +2,14 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const records: TestAccountName[] = ['hr-head', 'hr-officer', 'agency-clerk']
 /** The accounts that see other people's leave. In the example province, the unit's contact acts for its head. */
-const seesOthers: TestAccountName[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
+const seesOthers: TestAccountName[] = [
+  ...records,
+  'governor',
+  'deputy-governor',
+  'head-of-office',
+  'unit-head',
+  'unit-contact',
+]
 
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 

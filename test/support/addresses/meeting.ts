@@ -8,7 +8,15 @@ const follows: TestAccountName[] = ['secretary', 'member']
 const hasLists = keeps
 
 /** The accounts that maintain records which can be proposed for a committee's agenda. */
-const offers: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
+const offers: RouteAccess = [
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+  'hr-head',
+  'hr-officer',
+  'centre-head',
+  'centre-officer',
+]
 
 /** The accounts whose role can receive a committee's action items and letters. */
 const answers: TestAccountName[] = ['governor', 'head-of-office', 'unit-head', 'unit-contact']

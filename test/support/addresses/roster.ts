@@ -2,7 +2,15 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
 const superiors: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
-const readsFiles: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk', ...superiors, 'chief-auditor', 'auditor', 'auditor-2']
+const readsFiles: RouteAccess = [
+  'hr-head',
+  'hr-officer',
+  'agency-clerk',
+  ...superiors,
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+]
 
 const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 

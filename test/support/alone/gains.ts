@@ -26,7 +26,8 @@ export type GainKind = keyof typeof alertSubjectsByGain
 export type GainFact = `${GainKind}: ${string}`
 
 export const parseGainKind = (fact: GainFact) => fact.split(':')[0] as GainKind
-const facts = (kind: GainKind, rows: object[]) => rows.map((row): GainFact => `${kind}: ${Object.values(row).join(' ')}`)
+const facts = (kind: GainKind, rows: object[]) =>
+  rows.map((row): GainFact => `${kind}: ${Object.values(row).join(' ')}`)
 
 /** Loads the open accounts that have signed in, each with its current permissions. */
 export async function loadActiveAccounts({deps}: InsiderOffice) {
@@ -57,7 +58,8 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
   async function casesOf(readers: ActiveAccounts) {
     const found: object[] = []
     for (const {id: reader, ability} of readers)
-      for (const {id} of await selectAccessibleDockets(db, ability).select('docket.id').execute()) found.push({reader, id})
+      for (const {id} of await selectAccessibleDockets(db, ability).select('docket.id').execute())
+        found.push({reader, id})
     return facts('reader', found)
   }
 

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {runComplianceCheck, dutyPeriodId} from '#modules/compliance'
+import {dutyPeriodId, runComplianceCheck} from '#modules/compliance'
 import {createDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {docketPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
@@ -29,12 +29,21 @@ export async function createInsiderOffice(t: ExecutionContext) {
   async function planOf(year: string) {
     const path = await postAccepted(t, auditor, '/audit/plans', {year})
     for (const what of ['ตรวจการเงิน', 'ตรวจพัสดุ'])
-      await postAccepted(t, auditor, `${path}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}, {what}))
+      await postAccepted(
+        t,
+        auditor,
+        `${path}/items`,
+        planItemInput({agency: treasury, auditors: [auditor.officialId]}, {what}),
+      )
     return path
   }
   const plan = await planOf('2570')
   const nextPlan = await planOf('2571')
-  t.is((await submitWithScan(auditor.client, `${plan}/from-paper`, {doneOn: '20/10/2569', signer: governor.name})).location, plan)
+  t.is(
+    (await submitWithScan(auditor.client, `${plan}/from-paper`, {doneOn: '20/10/2569', signer: governor.name}))
+      .location,
+    plan,
+  )
   await changeOfficial(deps, clerk.officialId, {onProbationSince: '2026-06-01', probationEvaluations: 0})
   const committeeId = await insertTestCommittee(deps, provinceId)
   const memberId = await insertTestMember(deps, committeeId, {capacity: 'expert', toDay: '2029-04-30'})

@@ -3,7 +3,15 @@
 import {runComplianceCheck} from '#modules/compliance'
 import {readableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
-import {loadActiveAccounts, alertSubjectsByGain, type GainFact, gainsBetween, type GainKind, parseGainKind, loadInsiderSnapshot} from './gains.ts'
+import {
+  alertSubjectsByGain,
+  type GainFact,
+  type GainKind,
+  gainsBetween,
+  loadActiveAccounts,
+  loadInsiderSnapshot,
+  parseGainKind,
+} from './gains.ts'
 import type {Insider} from './player.ts'
 
 /**

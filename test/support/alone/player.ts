@@ -3,10 +3,10 @@
 import {sessionCookie} from '#services/accounts'
 import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from '../../compare/html.ts'
 import type {SeededRandom} from '../../fuzz/mutate.ts'
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
 import {extractFormErrors} from '../audit/audit-plans.ts'
-import type {InsiderOffice, InsiderAccount} from './office.ts'
+import type {InsiderAccount, InsiderOffice} from './office.ts'
 
 type Fields = Record<string, string | string[]>
 

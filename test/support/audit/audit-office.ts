@@ -28,7 +28,9 @@ export async function auditOffice(t: ExecutionContext, options: {today?: string;
   const chief = await staff('chief-auditor', 'หัวหน้าตรวจสอบ', {
     officialId: await insertTestOfficial(deps, unit, {firstName: 'หนึ่ง'}),
   })
-  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await insertTestOfficial(deps, unit, {firstName: 'สอง'})})
+  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {
+    officialId: await insertTestOfficial(deps, unit, {firstName: 'สอง'}),
+  })
   const governor = await staff('governor', 'ผู้ว่า')
   /** Merges one agency into another. */
   const merge = async (from: string, into: string) => {

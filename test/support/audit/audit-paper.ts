@@ -3,7 +3,7 @@ import type {Client} from '../app.ts'
 import {confirmAsSecondPerson} from '../personnel/comparison.ts'
 import {sampleFileBytes} from '../services/files.ts'
 import {auditOffice} from './audit-office.ts'
-import {planItemInput, extractFormErrors, readPageJson, postAccepted} from './audit-plans.ts'
+import {extractFormErrors, planItemInput, postAccepted, readPageJson} from './audit-plans.ts'
 
 export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: sampleFileBytes.pdf}
 export const approvedOnPaper = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice, type Staff} from './audit-office.ts'
-import {riskScoreInput, auditableInput} from './auditables.ts'
+import {auditableInput, riskScoreInput} from './auditables.ts'
 
 export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
@@ -69,7 +69,8 @@ export async function setUpAuditPlanning(t: ExecutionContext, options: {today?: 
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency))
   const well = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {name: 'โครงการขุดบ่อบาดาล'}))
-  for (const who of [chief, auditor]) for (const path of [road, well]) await postAccepted(t, who, `${path}/risk`, riskScoreInput('3'))
+  for (const who of [chief, auditor])
+    for (const path of [road, well]) await postAccepted(t, who, `${path}/risk`, riskScoreInput('3'))
   await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
   const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
   const auditors = await auditorsOf(chief)

@@ -13,7 +13,7 @@ import {
   today,
 } from '../services/paper-acts.ts'
 import type {SignerTestCase} from '../services/signer-table.ts'
-import {idFromPath, readPageJson, postAccepted} from './audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson} from './audit-plans.ts'
 
 const fields = {doneOn: today}
 const answer = {...fields, stance: 'disagree', reasons: 'มีครบ'}
@@ -66,7 +66,13 @@ export const auditSignerCases: SignerTestCase[] = [
       const engagement = await auditUnderWay(t, office)
       t.truthy((await readPageJson(typist, `${engagement}/programme`)).signatures[0].signerNote)
       const path = `${engagement}/correction`
-      return {typist, signer: typist, path, fields: {...prefilledValues((await readPageJson(typist, path)).form), reason}, files: []}
+      return {
+        typist,
+        signer: typist,
+        path,
+        fields: {...prefilledValues((await readPageJson(typist, path)).form), reason},
+        files: [],
+      }
     },
   },
   {

@@ -2,10 +2,10 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {createLinkedForm} from '../../duties/linked-form.ts'
-import {fieldworkFromPaperInput, findingHeadings, buildCsvUploads} from '../moving-in/audit.ts'
+import {buildCsvUploads, fieldworkFromPaperInput, findingHeadings} from '../moving-in/audit.ts'
 import type {auditOffice, Staff} from './audit-office.ts'
-import {approvedOnPaper, submitWithScan, scan, auditUnitWithDraftPlan} from './audit-paper.ts'
-import {readPageJson, postAccepted} from './audit-plans.ts'
+import {approvedOnPaper, auditUnitWithDraftPlan, scan, submitWithScan} from './audit-paper.ts'
+import {postAccepted, readPageJson} from './audit-plans.ts'
 import {writeFixture} from './findings.ts'
 
 type Office = Awaited<ReturnType<typeof auditOffice>>
@@ -30,7 +30,12 @@ export async function importFindings(t: ExecutionContext, {chief}: Office, lastF
     (day, index) =>
       `${treasury},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
   )
-  const {location} = await submitWithScan(chief.client, '/audit/findings/import', {}, buildCsvUploads([findingHeadings, ...lines]))
+  const {location} = await submitWithScan(
+    chief.client,
+    '/audit/findings/import',
+    {},
+    buildCsvUploads([findingHeadings, ...lines]),
+  )
   t.is(location, '/audit/findings')
 }
 
@@ -39,7 +44,11 @@ export async function engagementStartedOnPaper(t: ExecutionContext, dates: Recor
   const office = await auditUnitWithDraftPlan(t)
   const {chief, plan, record, auditors} = office
   await record(`${plan}/from-paper`, approvedOnPaper)
-  const engagement = await postAccepted(t, chief, (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action)
+  const engagement = await postAccepted(
+    t,
+    chief,
+    (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action,
+  )
   await record(`${engagement}/from-paper`, {...fieldworkFromPaperInput, leadId: auditors[0] ?? '', ...dates})
   return {...office, engagement}
 }

@@ -1,7 +1,14 @@
 import type {ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {Staff} from './audit-office.ts'
-import {approveInput, idFromPath, giveOrdersInput, extractFormErrors, readPageJson, postAccepted} from './audit-plans.ts'
+import {
+  approveInput,
+  extractFormErrors,
+  giveOrdersInput,
+  idFromPath,
+  postAccepted,
+  readPageJson,
+} from './audit-plans.ts'
 import {setUpOpenedEngagement} from './engagements.ts'
 import {findingInput} from './findings.ts'
 import {findingResponseInput} from './follow-up.ts'
@@ -139,7 +146,12 @@ async function workInTheField(t: ExecutionContext, {people, engagement, agency, 
   await submitLinkedForm(t, auditor, `${engagement}/hours/new`, {workedOn: today, hours: '3.5', what: 'ตรวจสัญญา'})
   const paper = await writePaper(t, people, engagement)
   made.finding = idFromPath(
-    await submitLinkedForm(t, auditor, `${engagement}/findings/new`, findingInput(agency, {papers: [idFromPath(paper)], version: '0'})),
+    await submitLinkedForm(
+      t,
+      auditor,
+      `${engagement}/findings/new`,
+      findingInput(agency, {papers: [idFromPath(paper)], version: '0'}),
+    ),
   )
   await go(t, chief, engagement, {onDay: today})
 }
@@ -178,8 +190,15 @@ async function answerAndReport(t: ExecutionContext, office: EngagementOffice) {
   for (const {conclude} of page.objectives) await submitLinkedForm(t, auditor, conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   await submitLinkedForm(t, auditor, page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   const report = `${engagement}/report`
-  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).write, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
-  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).addOrder, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).write, {
+    summary: 'พบการเบิกจ่ายไม่มีหลักฐาน',
+    rating: 'ควรปรับปรุง',
+  })
+  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).addOrder, {
+    agencyId: agency,
+    what: 'ให้เรียกเงินคืน',
+    byWhen: '',
+  })
   const returned = await propose(t, office)
   await postAccepted(t, governor, `${returned}/signature`, {
     ...approveInput,
@@ -210,7 +229,10 @@ async function followUpAndClose(t: ExecutionContext, {people, engagement, made}:
   await submitLinkedForm(t, auditor, `${engagement}/distribution/report/new`, sent)
   const agencySide = `/audits/findings/${made.finding}`
   const audit = `/audit/findings/${made.finding}`
-  await submitLinkedForm(t, contact, (await readPageJson(contact, agencySide)).progress, {words: 'เรียกเงินคืนครบแล้ว', percent: '100'})
+  await submitLinkedForm(t, contact, (await readPageJson(contact, agencySide)).progress, {
+    words: 'เรียกเงินคืนครบแล้ว',
+    percent: '100',
+  })
   const {form} = await readPageJson(auditor, `${audit}/verification`)
   const seen = await auditor.client.upload(
     `${audit}/verification`,

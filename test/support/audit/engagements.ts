@@ -1,11 +1,16 @@
 import type {ExecutionContext} from 'ava'
-import {approveInput, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from './audit-plans.ts'
+import {approveInput, planItemInput, postAccepted, readPageJson, setUpAuditPlanning} from './audit-plans.ts'
 
 /** A year's plan, approved by the governor, with one audit of an agency that nobody has opened yet. */
 export async function setUpApprovedPlan(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await setUpAuditPlanning(t, options)
   const {chief, governor, plan, agency, auditors, road} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {auditableId: road.split('/').at(-1) ?? ''}))
+  await postAccepted(
+    t,
+    chief,
+    `${plan}/items`,
+    planItemInput({agency, auditors}, {auditableId: road.split('/').at(-1) ?? ''}),
+  )
   const paper = await office.propose()
   await postAccepted(t, governor, `${paper}/signature`, approveInput)
   return office
@@ -20,5 +25,7 @@ export async function setUpOpenedEngagement(t: ExecutionContext, options: {today
 }
 
 /** What an engagement's page says is still missing before its next state. */
-export const readEngagementBlockers = async (who: Parameters<typeof readPageJson>[0], engagement: string): Promise<string[]> =>
-  (await readPageJson(who, engagement)).gate.blocks.map(({text}: {text: string}) => text)
+export const readEngagementBlockers = async (
+  who: Parameters<typeof readPageJson>[0],
+  engagement: string,
+): Promise<string[]> => (await readPageJson(who, engagement)).gate.blocks.map(({text}: {text: string}) => text)

@@ -97,7 +97,12 @@ export async function setUpAuditInFieldwork(
  * Inserts a working paper for an engagement.
  * @returns The working paper's id.
  */
-export async function insertTestWorkingPaper(deps: Deps, engagement: EngagementTable, reference: string, more: object = {}) {
+export async function insertTestWorkingPaper(
+  deps: Deps,
+  engagement: EngagementTable,
+  reference: string,
+  more: object = {},
+) {
   const id = newId()
   await writeFixture(deps, (db) =>
     db

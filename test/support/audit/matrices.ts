@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/tables.ts'
-import {readPageJson, postAccepted} from './audit-plans.ts'
+import {postAccepted, readPageJson} from './audit-plans.ts'
 import {engagementWithTeam, writeEngagementFixture} from './programmes.ts'
 
 type Who = Parameters<typeof postAccepted>[1]
@@ -45,7 +45,10 @@ export const readMatrixRows = async (who: Who, matrix: string): Promise<MatrixRo
  * Sets up an engagement with two auditors and an empty matrix. The auditor (`aide`) edits, and the chief auditor
  * (`head`) approves.
  */
-export async function engagementWithMatrix(t: ExecutionContext, options: Parameters<typeof engagementWithTeam>[1] = {}) {
+export async function engagementWithMatrix(
+  t: ExecutionContext,
+  options: Parameters<typeof engagementWithTeam>[1] = {},
+) {
   const office = await engagementWithTeam(t, options)
   const {deps, head, aide, aideId, address: path, base, engagement} = office
   const matrix = `${path}/matrix`

@@ -1,7 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import {type Caller, type Deps, type Role, type Tx, transact} from '#core'
 import {newId} from '#lib'
-import {addObjective, openSpecialEngagement, planEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {
+  addObjective,
+  openSpecialEngagement,
+  planEngagement,
+} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {advanceEngagement} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {type Client, serve, testDeps} from '../app.ts'
@@ -107,7 +111,13 @@ export async function createPeerReviewer(deps: Deps, client: Client, engagementI
 }
 
 /** Opens an engagement at an agency and plans it fully, except for its work programme. Returns the engagement's id. */
-export async function openTestEngagement(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
+export async function openTestEngagement(
+  deps: Deps,
+  caller: Caller,
+  unitId: string,
+  agencyId: string,
+  title = 'ตรวจการจัดซื้อ',
+) {
   return transact(deps, caller, async (tx) => {
     const id = await openSpecialEngagement(tx, unitId, {
       title,

@@ -9,7 +9,7 @@ import {
   proposerActions,
   type RouteTemplate,
 } from '#services/approvals'
-import type {RouteStep} from '#services/approvals/paper.ts'
+import type {RouteStep} from '#services/approvals/approval-request.ts'
 
 export type FakePurchases = {
   slice: Module

@@ -5,7 +5,10 @@ import {postAccepted} from './audit-plans.ts'
 import {setUpAuditInFieldwork, writeFixture} from './findings.ts'
 
 /** An engagement ready for its report: its objective has a conclusion, and the agency has answered its one finding. */
-export async function engagementReadyForReport(t: ExecutionContext, changes: {today?: string} & Partial<EngagementTable> = {}) {
+export async function engagementReadyForReport(
+  t: ExecutionContext,
+  changes: {today?: string} & Partial<EngagementTable> = {},
+) {
   const office = await setUpAuditInFieldwork(t, changes)
   const {deps, add, bring, engagementId} = office
   const made = await add()
@@ -40,7 +43,11 @@ export type EngagementReadyForReport = Awaited<ReturnType<typeof engagementReady
  * Writes the audit report and submits it for approval.
  * @returns The approval request's path.
  */
-export async function writeAndSubmitReport(t: ExecutionContext, {auditor, chief, report}: EngagementReadyForReport, version = '0') {
+export async function writeAndSubmitReport(
+  t: ExecutionContext,
+  {auditor, chief, report}: EngagementReadyForReport,
+  version = '0',
+) {
   await postAccepted(t, auditor, `${report}/edit`, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง', version})
   return postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {insertTestOfficial} from '../personnel/officials.ts'
-import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from './audit-plans.ts'
+import {approveInput, idFromPath, planItemInput, postAccepted, readPageJson, setUpAuditPlanning} from './audit-plans.ts'
 import {setUpOpenedEngagement} from './engagements.ts'
 
 /** Builds the form fields that assign an auditor to work in the schedule. */
@@ -112,4 +112,9 @@ export const acceptScheduleInput = ({hidden, items}: {hidden: {value: string}[];
   items: items.map(({what}) => what),
 })
 
-export const auditorRelativeInput = (agencyId: string) => ({relation: 'spouse', name: 'นางสมหญิง ใจงาม', agencyId, post: ''})
+export const auditorRelativeInput = (agencyId: string) => ({
+  relation: 'spouse',
+  name: 'นางสมหญิง ใจงาม',
+  agencyId,
+  post: '',
+})

@@ -10,13 +10,22 @@ export const samplePayments = Array.from({length: 200}, (_, at) => ({
   amount: [900_000_00, -5000_00][at] ?? (10_000 + at * 10) * 100,
 }))
 
-export const tickSheetSetupInput = {checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน', measure: 'attribute', confidence: '95', tolerable: '10'}
+export const tickSheetSetupInput = {
+  checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน',
+  measure: 'attribute',
+  confidence: '95',
+  tolerable: '10',
+}
 
 /**
  * Sets up a working paper with a sample of five items and its sample test sheet. `source` says whether the sample is
  * drawn in the paper or from a ledger.
  */
-export async function paperWithTickSheet(t: ExecutionContext, source: 'paper' | 'ledger', more: Record<string, string> = {}) {
+export async function paperWithTickSheet(
+  t: ExecutionContext,
+  source: 'paper' | 'ledger',
+  more: Record<string, string> = {},
+) {
   const office = await ledgerInFieldwork(t, 'payments', samplePayments)
   const {auditor, address, read} = office
   const paper = await office.paper()

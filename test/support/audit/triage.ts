@@ -9,7 +9,8 @@ export const listNextStepKinds = (page: Page): string[] => kindsOf(page.next)
 export const listOfferedStepKinds = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
 
 /** Returns the panels in one area of a docket's page as a JSON string. */
-export const docketPanelsText = (page: Page, place: keyof Page['sections']): string => JSON.stringify(page.sections[place])
+export const docketPanelsText = (page: Page, place: keyof Page['sections']): string =>
+  JSON.stringify(page.sections[place])
 
 export const acceptedScreeningInput = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
 

@@ -25,7 +25,11 @@ export async function workingPaperOffice(t: ExecutionContext, options: {today?: 
    */
   const paper = async (who: Staff = auditor, more: Record<string, string> = {}): Promise<string> => {
     const page = (await who.client.getJson(`${papers}/new`)).json()
-    const sent = await who.client.post(papers, {...workingPaperInput, reference: page.form.fields.reference.value, ...more})
+    const sent = await who.client.post(papers, {
+      ...workingPaperInput,
+      reference: page.form.fields.reference.value,
+      ...more,
+    })
     t.is(sent.status, 303, sent.text)
     return sent.location ?? ''
   }
@@ -138,9 +142,9 @@ export async function createExternalPeer(deps: Deps, engagementId: string, clien
 }
 
 async function sessionOf(deps: Deps, accountId: string) {
-  const {openSession} = await import('#services/accounts/session.store.ts')
-  const {sessionCookie} = await import('#services/accounts/who.ts')
-  const {buildAccountActor} = await import('#services/accounts/account-actor.ts')
+  const {openSession} = await import('#services/accounts/session/session.store.ts')
+  const {sessionCookie} = await import('#services/accounts/session/authenticate.ts')
+  const {buildAccountActor} = await import('#services/accounts/account/account-actor.ts')
   const name = 'ผู้ตรวจสอบจังหวัดอื่น'
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
   const actor = await buildAccountActor(deps.db, {id: accountId, name, officialId: null}, deps.clock.today())

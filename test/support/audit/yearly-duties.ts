@@ -3,7 +3,7 @@ import {type Day, fiscalYearOf} from '#thai'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../quality/quality.ts'
 import {setRecordsBeginDate} from '../services/live.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
-import {approveInput, readPageJson, postAccepted} from './audit-plans.ts'
+import {approveInput, postAccepted, readPageJson} from './audit-plans.ts'
 
 /** An audit unit whose records begin with fiscal year 2570. */
 export async function yearlyOffice(t: ExecutionContext, options: {today?: string} = {}) {
@@ -21,7 +21,12 @@ export async function approveCharter(t: ExecutionContext, {chief, governor}: {ch
 }
 
 /** Concludes a past external assessment with only an overall result, without scoring its practices. */
-export async function concludeWithOverallResult(t: ExecutionContext, chief: Staff, assessment: string, completedOn: Day) {
+export async function concludeWithOverallResult(
+  t: ExecutionContext,
+  chief: Staff,
+  assessment: string,
+  completedOn: Day,
+) {
   const {form} = await readPageJson(chief, `${assessment}/conclusion`)
   await postAccepted(t, chief, `${assessment}/conclusion`, {
     verdict: 'เป็นไปตามมาตรฐาน',

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import type {Client} from '../app.ts'
 import {person} from '../people.ts'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from './meetings.ts'
 
 export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 export const resolutionTaskInput = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
@@ -49,7 +49,8 @@ export async function resolvedMeeting(t: ExecutionContext, more: Record<string, 
   }
 }
 
-export const toTaskCorrectionPath = (path: string): string => `${path.replace('/assignments', '/resolutions')}/correction`
+export const toTaskCorrectionPath = (path: string): string =>
+  `${path.replace('/assignments', '/resolutions')}/correction`
 
 export const isLinkedFromToday = async (client: Client, path: string): Promise<boolean> =>
   new RegExp(`href="${path}(/answer)?"`).test((await client.get('/')).text)

@@ -1,12 +1,16 @@
 import type {ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {bangkokInstant} from '#thai'
-import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from './meetings.ts'
 
 export const motionText = 'อนุมัติให้ย้ายนายดำ'
 
 /** Sets up a meeting of six members whose notice has been sent, with a clock that the test controls. */
-export async function meetingWithClock(t: ExecutionContext, items = [agendaItemInput({proposal: motionText})], there = 6) {
+export async function meetingWithClock(
+  t: ExecutionContext,
+  items = [agendaItemInput({proposal: motionText})],
+  there = 6,
+) {
   const office = await meetingCalledForToday(t, {items, there: 0})
   const {deps, secretary, meeting, members} = office
   let now = 0
@@ -48,5 +52,9 @@ export async function confirmWithCorrections(
 ) {
   const [{href}] = (await secretary.getJson(meeting)).json().agenda[1].items
   await postAcceptedForm(t, secretary, `${href}/opening`)
-  await postAcceptedForm(t, secretary, `${href}/resolution`, {way: 'assent', text: 'รับรองโดยมีการแก้ไข', corrected: 'yes'})
+  await postAcceptedForm(t, secretary, `${href}/resolution`, {
+    way: 'assent',
+    text: 'รับรองโดยมีการแก้ไข',
+    corrected: 'yes',
+  })
 }

@@ -24,7 +24,12 @@ export async function committeeWithMembers(
   const seats: Member[] = []
   for (const [at, name] of names.slice(0, members).entries())
     seats.push(
-      await seatTestMember(deps, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
+      await seatTestMember(deps, client, {
+        committeeId,
+        name,
+        capacity: ['chair', 'vice-chair'][at] ?? 'elected',
+        unitId,
+      }),
     )
   return {deps, unitId, committeeId, members: seats, nobody: client, secretary: client.as(secretary.cookie)}
 }
@@ -73,7 +78,12 @@ export async function seatTestMember(
  * Posts a form and asserts that it is accepted.
  * @returns The redirect path.
  */
-export async function postAcceptedForm(t: ExecutionContext, client: Client, path: string, fields: Record<string, string> = {}) {
+export async function postAcceptedForm(
+  t: ExecutionContext,
+  client: Client,
+  path: string,
+  fields: Record<string, string> = {},
+) {
   const answer = await client.post(path, fields)
   t.is(answer.status, 303, `${path}: ${extractErrorText(answer.text)}`)
   return answer.location ?? ''
@@ -120,6 +130,7 @@ export async function meetingCalledForToday(
   for (const item of items) addresses.push(await postAcceptedForm(t, secretary, `${meeting}/items`, item))
   const notice = {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'}
   await postAcceptedForm(t, secretary, `${meeting}/notice`, notice)
-  for (const {id} of office.members.slice(0, there)) await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: id})
+  for (const {id} of office.members.slice(0, there))
+    await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: id})
   return {...office, meeting, items: addresses}
 }

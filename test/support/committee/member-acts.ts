@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {committeeWithMembers, type Member, agendaItemInput, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, committeeWithMembers, type Member, postAcceptedForm} from './meetings.ts'
 
 /** A meeting of five members, called for ten days from now, with an open and a secret item. */
 export async function comingMeeting(t: ExecutionContext) {
@@ -9,7 +9,12 @@ export async function comingMeeting(t: ExecutionContext) {
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
-  const secret = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'เรื่องปกปิด', secrecy: 'secret'}))
+  const secret = await postAcceptedForm(
+    t,
+    secretary,
+    `${meeting}/items`,
+    agendaItemInput({title: 'เรื่องปกปิด', secrecy: 'secret'}),
+  )
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const [chair, , mali, piti] = office.members as [Member, Member, Member, Member]
   return {...office, meeting, item, secret, chair, mali, piti}

@@ -12,7 +12,11 @@ export const trailingId = (path: string): string => path.slice(-26)
 export const proceedingsRowInput = (pathOrId: string | undefined, fields: ProceedingsFields): ProceedingsFields =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${trailingId(pathOrId ?? '')}`, value]))
 
-export const absentFromItemInput = (item: string | undefined, member: {id: string} | undefined, reason: string): ProceedingsFields => ({
+export const absentFromItemInput = (
+  item: string | undefined,
+  member: {id: string} | undefined,
+  reason: string,
+): ProceedingsFields => ({
   [`away-${trailingId(item ?? '')}-${member?.id}`]: reason,
 })
 
@@ -27,7 +31,10 @@ export async function readProceedingsDefaults(client: Client, meeting: string): 
 }
 
 /** A meeting of six members that was held on 15 January 2570. It is a week later, and nothing is recorded yet. */
-export async function meetingTypedLater(t: ExecutionContext, agenda = [agendaItemInput(), agendaItemInput(), agendaItemInput()]) {
+export async function meetingTypedLater(
+  t: ExecutionContext,
+  agenda = [agendaItemInput(), agendaItemInput(), agendaItemInput()],
+) {
   const office = await meetingWithClock(t, agenda, 0)
   await office.continueOn('2027-01-22')
   return {...office, ...proceedingsFormActions(t, office)}

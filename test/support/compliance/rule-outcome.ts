@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {runComplianceCheck, lawNumbers, loadRules} from '#modules/compliance'
+import {lawNumbers, loadRules, runComplianceCheck} from '#modules/compliance'
 import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'

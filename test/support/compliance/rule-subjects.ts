@@ -12,7 +12,11 @@ export type AuditUnitIds = {unitId: string; provinceId: string; agencyId: string
 let lastNumber = 0
 
 /** Inserts an engagement, by default in fieldwork, and returns its id. */
-export async function insertTestEngagement(deps: Deps, place: AuditUnitIds, own: Partial<EngagementTable> = {}): Promise<string> {
+export async function insertTestEngagement(
+  deps: Deps,
+  place: AuditUnitIds,
+  own: Partial<EngagementTable> = {},
+): Promise<string> {
   const row: EngagementTable = {
     id: newId(),
     ...place,
@@ -59,7 +63,11 @@ export async function insertTestEngagement(deps: Deps, place: AuditUnitIds, own:
 }
 
 /** Inserts a finding, by default complete and issued on 1 December 2569, and returns its id. */
-export async function insertTestFinding(deps: Deps, place: AuditUnitIds, own: Partial<FindingTable> = {}): Promise<string> {
+export async function insertTestFinding(
+  deps: Deps,
+  place: AuditUnitIds,
+  own: Partial<FindingTable> = {},
+): Promise<string> {
   const row = {
     id: newId(),
     ...place,

@@ -3,7 +3,7 @@ import type {CorrectedBy} from './corrected-by.ts'
 const docket = '/integrity/dockets/:id'
 
 /**
- * The correction forms for each table of the integrity module. `test/modules/integrity/every-step.http.test.ts` tests
+ * The correction forms for each table of the integrity module. `test/modules/integrity/step/every-step.http.test.ts` tests
  * the forms of `docket_step` with every step type.
  */
 export const integrityCorrections: Record<string, CorrectedBy> = {

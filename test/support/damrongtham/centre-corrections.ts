@@ -19,10 +19,19 @@ export const listRejectedCorrectionFields = async (...sent: Parameters<typeof po
  * Submits a correction form as a browser does, confirms any warning, and asserts success.
  * @returns The confirmation page's HTML, or an empty string if there was none.
  */
-export async function submitAndConfirm(t: ExecutionContext, who: Client, path: string, fields: CentreFormFields = {}): Promise<string> {
+export async function submitAndConfirm(
+  t: ExecutionContext,
+  who: Client,
+  path: string,
+  fields: CentreFormFields = {},
+): Promise<string> {
   const {status, text} = await who.get(path)
   t.is(status, 200, path)
-  const sent = {version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0', reason: centreCorrectionReason, ...fields}
+  const sent = {
+    version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0',
+    reason: centreCorrectionReason,
+    ...fields,
+  }
   const first = await who.post(path, {...sent, confirmed: 'none'})
   const confirmed = /name="confirmed" value="(\w+)"/.exec(first.text)?.[1] ?? ''
   const last = first.status === 409 ? await who.post(path, {...sent, confirmed}) : first

@@ -11,7 +11,12 @@ import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
 import {seededUnits} from '../personnel/units.ts'
 
-export const villager: PetitionerIdentity = {name: 'นางบัวลา ผาสุข', address: '12 หมู่ 3', phone: '081-000-0012', email: null}
+export const villager: PetitionerIdentity = {
+  name: 'นางบัวลา ผาสุข',
+  address: '12 หมู่ 3',
+  phone: '081-000-0012',
+  email: null,
+}
 
 const usual = {
   receivedOn: '2027-01-04',

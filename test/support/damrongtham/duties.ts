@@ -2,7 +2,7 @@
 // scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
-import {submitAndConfirm, type CentreFormFields} from './centre-corrections.ts'
+import {type CentreFormFields, submitAndConfirm} from './centre-corrections.ts'
 import {linkOffice} from './links.ts'
 
 /** A triaged matter that was received on 4 January 2027. */
@@ -44,5 +44,9 @@ export async function permissionRequest(t: ExecutionContext) {
   const request = {applicant: 'นายคำพอง', contact: '089', papers: 'คำขอ', receivedOn: '2027-01-15'}
   const published = await owner.post(`${manualsPath}/new`, manual)
   const {location} = await owner.post(`${published.location}/request`, request)
-  return {...office, owner, take: (step: string, fields: CentreFormFields) => submitAndConfirm(t, owner, `${location}/${step}`, fields)}
+  return {
+    ...office,
+    owner,
+    take: (step: string, fields: CentreFormFields) => submitAndConfirm(t, owner, `${location}/${step}`, fields),
+  }
 }

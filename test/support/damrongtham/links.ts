@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {centreOffice} from './centre.ts'
 
@@ -51,7 +51,11 @@ export async function linkOffice(t: ExecutionContext) {
     const matter = await office.matter(entry)
     await matter.put({state: 'ours'})
     const write = (fields: Fields = {}, who = officer) =>
-      who.post(`${matter.address}/links/new`, {...referralLetterInput, agencyId: fields.outside ? '' : district, ...fields})
+      who.post(`${matter.address}/links/new`, {
+        ...referralLetterInput,
+        agencyId: fields.outside ? '' : district,
+        ...fields,
+      })
     async function proposed(fields: Fields = {}, who = officer) {
       const {status, location} = await write(fields, who)
       t.is(status, 303)

@@ -1,10 +1,15 @@
 import type {ExecutionContext} from 'ava'
 import {changeSetting, changeSettings} from '#services/settings'
 import {exampleDistricts} from '../../../src/example/settings.ts'
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 import {centreOffice} from './centre.ts'
 
-export const anonymousPetitionInput = {title: 'ฝายแตก', what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน', petitionerKind: 'unnamed', place: 'ดอนตาล ป่าไร่'}
+export const anonymousPetitionInput = {
+  title: 'ฝายแตก',
+  what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน',
+  petitionerKind: 'unnamed',
+  place: 'ดอนตาล ป่าไร่',
+}
 export const namedPetitionerInput = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
 
 type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>

@@ -1,7 +1,14 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
-import {appraisalOffice, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, openRound, postWithCurrentVersion} from '../performance/appraisals.ts'
+import {
+  appraisalIndicatorInput,
+  appraisalOffice,
+  loadOfficialAppraisal,
+  openRound,
+  postWithCurrentVersion,
+  uniformLevelsInput,
+} from '../performance/appraisals.ts'
 
 export const teamworkCompetency = 'การทำงานเป็นทีม'
 export const developmentRootPath = '/duties/development'
@@ -21,7 +28,11 @@ export async function appraisedOffice(t: ExecutionContext) {
     way: 'เรียนออนไลน์',
     period: 'พฤษภาคม',
   })
-  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...uniformLevelsInput('4'), competency4: '3', competency5: '2.99'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {
+    ...uniformLevelsInput('4'),
+    competency4: '3',
+    competency5: '2.99',
+  })
   await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   const tell = () => postAcceptedForm(t, hr, `${round}/results`)
   return {...office, form: path, begin: `${developmentRootPath}/plans?appraisal=${path.split('/').at(-1)}`, tell}

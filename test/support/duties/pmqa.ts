@@ -39,7 +39,13 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
     const {fields, version} = await readFormModel(hr, `${path}/pmqa/answer`)
     const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
     const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))
-    await postExpectingRedirect(t, hr, `${path}/pmqa/answer`, {...pmqaAnswerTexts, ...claims, done: 'yes', version: String(version), ...more})
+    await postExpectingRedirect(t, hr, `${path}/pmqa/answer`, {
+      ...pmqaAnswerTexts,
+      ...claims,
+      done: 'yes',
+      version: String(version),
+      ...more,
+    })
     return {address: path, evidenceId, points}
   }
 

@@ -71,7 +71,8 @@ export const svgWithLinkedImage = (address: string) =>
 
 const background = (address: string) =>
   `<style:style style:name="P" style:family="paragraph"><style:paragraph-properties><style:background-image xlink:href="${address}"/></style:paragraph-properties></style:style>`
-export const textWithBackground = (address: string) => buildOdfFile('text', odfParagraph(), {styles: background(address)})
+export const textWithBackground = (address: string) =>
+  buildOdfFile('text', odfParagraph(), {styles: background(address)})
 export const textWithPicture = (picture: string | Buffer) =>
   buildOdfFile('text', odfParagraph(odfImage('Pictures/other.png')), {parts: {'Pictures/other.png': picture}})
 
@@ -128,15 +129,21 @@ export async function filesWithLinkedPicture(address: string): Promise<Record<st
         styles: `<text:list-style style:name="L"><text:list-level-style-image text:level="1" xlink:href="${address}"/></text:list-style>`,
       },
     ),
-    'embedded-document.odt': await buildOdfFile('text', odfParagraph(odfFrame('<draw:object xlink:href="./Object 1"/>')), {
-      parts: {'Object 1/content.xml': content},
-    }),
+    'embedded-document.odt': await buildOdfFile(
+      'text',
+      odfParagraph(odfFrame('<draw:object xlink:href="./Object 1"/>')),
+      {
+        parts: {'Object 1/content.xml': content},
+      },
+    ),
     'svg.odt': await textWithPicture(svg),
     'compressed-svg.odt': await textWithPicture(gzipSync(svg)),
     'svg-in-svg.odt': await textWithPicture(svgWithLinkedImage(`data:image/svg+xml;base64,${svg.toString('base64')}`)),
     'inline-svg.odt': await buildOdfFile(
       'text',
-      odfParagraph(odfFrame(`<draw:image><office:binary-data>${svg.toString('base64')}</office:binary-data></draw:image>`)),
+      odfParagraph(
+        odfFrame(`<draw:image><office:binary-data>${svg.toString('base64')}</office:binary-data></draw:image>`),
+      ),
     ),
     'picture.ods': await buildOdfFile('spreadsheet', odfSheet(odfImage(address))),
     'picture.docx': await linkedWord('image'),

@@ -1,7 +1,7 @@
 // Builds PDFs for uploads, and extracts the text of the PDFs that Mukda produces.
 import {execFileSync} from 'node:child_process'
 import {extractText} from 'unpdf'
-import {finishPdfDocument, createPdfKitDocument, drawTextLine} from '#lib/pdf/typeset.ts'
+import {createPdfKitDocument, drawTextLine, finishPdfDocument} from '#lib/pdf/typeset.ts'
 import type {Client} from '../app.ts'
 import {isWindows} from '../folder.ts'
 import {findInstalledProgram} from '../installed.ts'
@@ -15,7 +15,11 @@ export function buildTestPdf(texts: readonly string[], options: PDFKit.PDFDocume
   return finishPdfDocument(sheet)
 }
 
-export const buildPdfUpload = async (name: string, ...texts: string[]) => ({field: 'files', name, bytes: await buildTestPdf(texts)})
+export const buildPdfUpload = async (name: string, ...texts: string[]) => ({
+  field: 'files',
+  name,
+  bytes: await buildTestPdf(texts),
+})
 
 /**
  * Extracts the text of each page. Uses Poppler if it is installed, so that the result is independent of Mukda's own PDF

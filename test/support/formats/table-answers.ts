@@ -7,7 +7,11 @@ import {type Layout, tableLayouts} from './table-forms.ts'
  * Answers an import's questions. `answers` is keyed by the cell value or heading in question. Without answers, this
  * confirms the import as previewed.
  */
-export async function answerImportQuestions(client: Client, address: string | null, answers: Record<string, string> = {}) {
+export async function answerImportQuestions(
+  client: Client,
+  address: string | null,
+  answers: Record<string, string> = {},
+) {
   const {action, form, questions, columns} = (await client.getJson(address ?? '')).json().reading
   const fieldOf = (about: string) =>
     [...questions, ...columns].find(({value, column}) => (value ?? column) === about).field.name

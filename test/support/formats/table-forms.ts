@@ -1,7 +1,7 @@
 // Rewrites a plain table in the spreadsheet layouts that offices use, singly or in any combination.
 import {readFileSync} from 'node:fs'
 import {type CellObject, utils, write} from '@e965/xlsx'
-import {type Cell, isDateCell, type MergedRange, type Row, type Sheet, formatCellAsText} from '#lib/sheets'
+import {type Cell, formatCellAsText, isDateCell, type MergedRange, type Row, type Sheet} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {daysBetween, thaiDigits} from '#thai'
 

@@ -3,7 +3,7 @@ import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {changeSetting} from '#services/settings'
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 import {listTablesWithColumns} from '../formats/tables.ts'
 import {docketOffice} from './dockets.ts'
 

@@ -1,4 +1,4 @@
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 
 type Fields = Record<string, string | string[]>
 type Shown = {name: string; value?: string; options?: {value: string; selected: boolean}[]}
@@ -12,7 +12,11 @@ export async function readPrefilledFields(who: Client, path: string): Promise<Fi
     const chosen = options?.flatMap((option) => (option.selected ? option.value : [])) ?? []
     return [name, chosen.length > 1 ? chosen : (chosen[0] ?? value)]
   })
-  return {...Object.fromEntries(fields.filter(([, value]) => value)), version: String(version), reason: docketCorrectionReason}
+  return {
+    ...Object.fromEntries(fields.filter(([, value]) => value)),
+    version: String(version),
+    reason: docketCorrectionReason,
+  }
 }
 
 export const postDocketCorrection = async (who: Client, path: string, changes: Fields = {}): Promise<TestResponse> =>

@@ -5,10 +5,10 @@ import {createDocket, type NewDocket} from '#modules/integrity/docket/docket.act
 import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {type NewStep, buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
-import {type TestResponse, type Client, serve, testDeps} from '../app.ts'
+import {type Client, serve, type TestResponse, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {scan, signer} from '../moving-in/case.ts'
 import {person} from '../people.ts'
@@ -64,9 +64,15 @@ export async function docketOffice(t: ExecutionContext) {
 
     /** Stores a completed step directly, without its form or its side effects. */
     const write = <K extends DocketStepName>(step: NewStep<K>, accusedId: string | null = null) =>
-      bySystem(async (tx) => (await writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
-    const put = <K extends DocketStepName>(kind: K, details: DocketStepDetails[K], onDay?: string, accusedId: string | null = null) =>
-      write({kind, details, ...(onDay && {onDay})} as never, accusedId)
+      bySystem(
+        async (tx) => (await writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id,
+      )
+    const put = <K extends DocketStepName>(
+      kind: K,
+      details: DocketStepDetails[K],
+      onDay?: string,
+      accusedId: string | null = null,
+    ) => write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 
     /** Sends the form of a step as JSON; the day is today unless it is given. */
     const send = (kind: DocketStepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>

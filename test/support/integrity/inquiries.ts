@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import type {InquiryMember, DocketStepName} from '#modules/integrity/docket/details.ts'
+import type {DocketStepName, InquiryMember} from '#modules/integrity/docket/details.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {listInquiryMembers} from '#modules/integrity/inquiry/members.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 
@@ -79,7 +79,8 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     const kindsIn = (ways: {kind: DocketStepName}[]) => ways.map(({kind}) => kind)
     const next = async (who: Client = officer) => kindsIn((await page(who)).next).filter((kind) => kind !== 'told')
     const possible = async () => kindsIn((await page(officer)).otherWays)
-    const latest = async (kind: DocketStepName) => (await page()).steps.find((step: {kind: string}) => step.kind === kind)
+    const latest = async (kind: DocketStepName) =>
+      (await page()).steps.find((step: {kind: string}) => step.kind === kind)
     /** Returns the HTML of the document for the latest step of this type. */
     const paper = async (kind: DocketStepName) => (await officer.get((await latest(kind)).paper)).text
     const opens = (...people: Client[]) =>

@@ -8,8 +8,8 @@ import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import type {Day} from '#thai'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {scan, signer} from '../moving-in/case.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../personnel/comparison.ts'
-import {offenceInput, reprimandInput, appealRulingInput} from '../services/decided.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
+import {appealRulingInput, offenceInput, reprimandInput} from '../services/disciplinary-decisions.ts'
 import {readPrefilledFields} from './docket-corrections.ts'
 import {chargeInput, inquiryOffice, inquiryReportInput} from './inquiries.ts'
 import {resolveWildcardAnswers} from './step-stories.ts'
@@ -27,7 +27,10 @@ export const seriousReportStep: CaseStep = [
   'inquiry-reported',
   {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'},
 ]
-export const minorGroundsSteps: CaseStep[] = [screeningCaseStep, ['grounds-decided', {grounds: 'minor', corruption: ''}]]
+export const minorGroundsSteps: CaseStep[] = [
+  screeningCaseStep,
+  ['grounds-decided', {grounds: 'minor', corruption: ''}],
+]
 export const seriousGroundsSteps: CaseStep[] = [screeningCaseStep, ['grounds-decided', {grounds: 'serious'}]]
 export const inquiryAppointmentSteps: CaseStep[] = [
   ['inquiry-ordered', inquiryCommitteeInput],
@@ -47,7 +50,11 @@ export const expulsionCaseSteps: CaseStep[] = [
   ['resolved', {guilt: 'serious', penalty: 'ไล่ออก'}],
   ['penalty-ordered', offenceInput],
 ]
-export const reprimandCaseSteps: CaseStep[] = [...minorGroundsSteps, confessionCaseStep, ['penalty-ordered', reprimandInput]]
+export const reprimandCaseSteps: CaseStep[] = [
+  ...minorGroundsSteps,
+  confessionCaseStep,
+  ['penalty-ordered', reprimandInput],
+]
 
 /**
  * Creates a case that was received on 1 October 2026, and records `steps` from paper. Steps are dated 2 November 2026,
@@ -76,7 +83,11 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
     const form = await owner.getJson(path)
     if (form.status !== 200) return form
     const shared = {onDay, letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`, words: 'ตามเอกสาร', signer}
-    const fields = {...(await readPrefilledFields(owner, path)), ...shared, ...(await resolveWildcardAnswers(owner, path, answers))}
+    const fields = {
+      ...(await readPrefilledFields(owner, path)),
+      ...shared,
+      ...(await resolveWildcardAnswers(owner, path, answers)),
+    }
     const file = {...scan, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
     if (!href) return owner.upload(path, fields, file)
     const shown = Object.entries(fields).filter(([name]) => name in form.json().form.fields)

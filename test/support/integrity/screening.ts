@@ -4,7 +4,13 @@ import {insertTestCommittee, insertTestMember} from '../committee/committees.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import {person} from '../people.ts'
 import type {AppraisalOffice} from '../performance/appraisals.ts'
-import {loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, provinceName, postWithCurrentVersion} from '../performance/appraisals.ts'
+import {
+  appraisalIndicatorInput,
+  loadOfficialAppraisal,
+  postWithCurrentVersion,
+  provinceName,
+  uniformLevelsInput,
+} from '../performance/appraisals.ts'
 
 /** The province's screening committee, which met on the test's day, its secretary, and a member with an account. */
 export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {

@@ -8,7 +8,11 @@ export const dismissComplaintInput = {end: 'closed', words: 'ไม่มีข�
 /**
  * Enters a complaint as HR. The chief auditor manages the case if it is against the head of HR, and otherwise HR does.
  */
-export async function openFourAccountCase(office: FourAccountOffice, against: {name: string}, typed: Record<string, string> = {}) {
+export async function openFourAccountCase(
+  office: FourAccountOffice,
+  against: {name: string},
+  typed: Record<string, string> = {},
+) {
   const {deps, hr, auditor, governor} = office
   await hr.client.post('/integrity/complaints/new', {
     ...{channel: 'commander', sender: 'กรม', receivedOn: '1/9/2569', title: 'รับเงิน', category: 'corruption'},

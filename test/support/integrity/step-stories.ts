@@ -1,7 +1,13 @@
 // Scenarios of disciplinary cases that together cover every step type.
 import type {DocketStepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../app.ts'
-import {offenceInput, salaryDeductionInput, salaryReductionInput, appealRulingInput, suspensionInput} from '../services/decided.ts'
+import {
+  appealRulingInput,
+  offenceInput,
+  salaryDeductionInput,
+  salaryReductionInput,
+  suspensionInput,
+} from '../services/disciplinary-decisions.ts'
 import {chargeInput, inquiryReportInput} from './inquiries.ts'
 
 /** A sequence of steps with their form values. The value `*` selects every option, and `?` the first option. */

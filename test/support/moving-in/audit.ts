@@ -1,7 +1,9 @@
 import type {Client} from '../app.ts'
-import {approvedOnPaper, submitWithScan, scan} from '../audit/audit-paper.ts'
+import {approvedOnPaper, scan, submitWithScan} from '../audit/audit-paper.ts'
 
-export const buildCsvUploads = (lines: string[]) => [{field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))}]
+export const buildCsvUploads = (lines: string[]) => [
+  {field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))},
+]
 
 export const findingHeadings =
   'หน่วยรับตรวจ,ข้อตรวจพบ,เลขที่หนังสือ,วันที่แจ้ง,สภาพที่พบ,ข้อเสนอแนะ,ระดับความสำคัญ,กำหนดแล้วเสร็จ,วันที่ชี้แจง,วันที่ติดตามล่าสุด,ผลการติดตาม'
@@ -50,6 +52,13 @@ export async function enterExistingAuditWork(chief: Client, agency: string) {
     ...fieldworkFromPaperInput,
   }
   await accepted(submitWithScan(chief, `${engagement}/from-paper`, underWay, [scan]))
-  await accepted(submitWithScan(chief, '/audit/findings/import', {}, buildCsvUploads([findingHeadings, ...earlierFindingCsvLines(agency)])))
+  await accepted(
+    submitWithScan(
+      chief,
+      '/audit/findings/import',
+      {},
+      buildCsvUploads([findingHeadings, ...earlierFindingCsvLines(agency)]),
+    ),
+  )
   return {plan, engagement, underWay, items}
 }

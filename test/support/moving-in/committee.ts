@@ -34,7 +34,11 @@ export async function enterExistingCommittee(t: ExecutionContext, secretary: Cli
   )
   const resolution = {'title-1': 'แผนอัตรากำลัง', 'text-1': 'ให้สำรวจตำแหน่งวาง', 'who-1': 'สำนักงานจังหวัด'}
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'นายปกครอง เมืองยศ', ...resolution}
-  const past = await upload('/meetings/from-paper', minutes, {field: 'scans', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf})
+  const past = await upload('/meetings/from-paper', minutes, {
+    field: 'scans',
+    name: 'รายงาน.pdf',
+    bytes: sampleFileBytes.pdf,
+  })
   const next = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn: '10/2/2570',

@@ -12,7 +12,11 @@ type Db = Pick<Deps, 'db'>
  * Inserts an agreement, by default the province's signed agreement for fiscal year 2570.
  * @returns The agreement's id.
  */
-export async function insertTestAgreement({db}: Db, unitId: string, more: Partial<AgreementTable> = {}): Promise<string> {
+export async function insertTestAgreement(
+  {db}: Db,
+  unitId: string,
+  more: Partial<AgreementTable> = {},
+): Promise<string> {
   const row: AgreementTable = {
     id: newId(),
     framework: 'ministry',

@@ -53,7 +53,8 @@ export async function postExpectingRedirect(
   return answer.location ?? ''
 }
 
-export const readAgreementPage = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readAgreementPage = async ({client}: Pick<Staff, 'client'>, path: string) =>
+  (await client.getJson(path)).json()
 
 /** The province with HR, the treasury's head and clerk, and the governor. */
 export async function agreementOffice(t: ExecutionContext, options: {today?: string} = {}) {

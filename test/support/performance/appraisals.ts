@@ -102,8 +102,12 @@ const versionOf = async (client: Client, path: string): Promise<string> =>
   String((await client.getJson(path)).json().form.version)
 
 /** Submits a form with its current version, and asserts that it is accepted. */
-export const postWithCurrentVersion = async (t: ExecutionContext, client: Client, path: string, fields: Record<string, string>) =>
-  postAcceptedForm(t, client, path, {...fields, version: await versionOf(client, path)})
+export const postWithCurrentVersion = async (
+  t: ExecutionContext,
+  client: Client,
+  path: string,
+  fields: Record<string, string>,
+) => postAcceptedForm(t, client, path, {...fields, version: await versionOf(client, path)})
 
 export const appraisalIndicatorInput = {
   name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย',
@@ -124,7 +128,12 @@ export function uniformLevelsInput(level: string, count = {results: 2, competenc
 }
 
 /** Moves an official to another unit from a certain day on, as an order would. */
-export async function moveOfficialToUnit(deps: Deps, officialId: string, unitId: string, validFrom: string): Promise<void> {
+export async function moveOfficialToUnit(
+  deps: Deps,
+  officialId: string,
+  unitId: string,
+  validFrom: string,
+): Promise<void> {
   const before = await deps.db
     .selectFrom('officialPosting')
     .selectAll()

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
 import {readWordXml} from '../formats/word.ts'
-import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from './agreements.ts'
+import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect, readAgreementPage} from './agreements.ts'
 import {sendWithScan} from './paper-rounds.ts'
 
 export const caseCountIndicatorInput = {
@@ -43,7 +43,8 @@ export async function resultsOffice(t: ExecutionContext) {
    */
   async function measured(input: Record<string, string> = {}) {
     const path = await office.drafted(input)
-    for (const each of [agreementIndicatorInputs[0], caseCountIndicatorInput, agreementIndicatorInputs[2]]) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
+    for (const each of [agreementIndicatorInputs[0], caseCountIndicatorInput, agreementIndicatorInputs[2]])
+      await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
     const [first, second] = (await readAgreementPage(hr, path)).indicators
     await postExpectingRedirect(t, hr.client, first.measure, {...indicatorFormulaInput, version: '1'})
     await postExpectingRedirect(t, hr.client, second.measure, {prorated: 'yes', version: '1'})

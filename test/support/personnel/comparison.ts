@@ -1,4 +1,4 @@
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 
 /** Whether the response shows that the entry awaits verification by a second person instead of taking effect. */
 export const isAwaitingVerification = ({status, location}: TestResponse): boolean =>

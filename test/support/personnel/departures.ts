@@ -15,7 +15,11 @@ const followJobs = [
   'integrity.guard',
 ]
 
-export const responsibilityHolder = (officialId: string, name = 'นายผู้รับ มอบงาน'): ResponsibilityHolder => ({officialId, accountId: null, name})
+export const responsibilityHolder = (officialId: string, name = 'นายผู้รับ มอบงาน'): ResponsibilityHolder => ({
+  officialId,
+  accountId: null,
+  name,
+})
 
 /**
  * Returns functions that record an official's departure or move through HR's form, and that list and hand over the

@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {type Ability, canSome, type Role, translator} from '#core'
-import {fixedDateClock, conflict, forbidden, invalidField, newId} from '#lib'
+import {conflict, fixedDateClock, forbidden, invalidField, newId} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {type Client, depsWithDatabase, serve} from '../app.ts'
 import {clientForAccountId, person} from '../people.ts'
 import {hrDesk} from './hr-desk.ts'
-import {prefilledValues, type Fields, insertOfficialFromForm} from './official-form.ts'
+import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
 
 type ShownRow = {key: string; label: string | null; href: string | null; section: string; problem: string | null}
 

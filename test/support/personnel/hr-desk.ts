@@ -3,7 +3,7 @@ import {officialsByIds} from '#modules/personnel/order/order.store.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
-import {prefilledValues, type Fields, insertOfficialFromForm} from './official-form.ts'
+import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
 import {seededUnits} from './units.ts'
 
 export const recordedOrderInput = {

@@ -28,7 +28,8 @@ export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) 
     ? nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
     : hr.client
   const page = async (path: string) => (await client.getJson(path)).json()
-  const post = async (path: string, fields: Fields) => (await postExpectingRedirect(t, client, path, fields)).replace(/[?#].*/, '')
+  const post = async (path: string, fields: Fields) =>
+    (await postExpectingRedirect(t, client, path, fields)).replace(/[?#].*/, '')
   /** Submits a form with its prefilled values, `typed` and a scan, and confirms any warning. */
   async function send(path: string, typed: Fields = {}, files?: Parameters<typeof sendWithScan>[3]) {
     const fields = {...(prefilledValues((await page(path)).form) as Fields), ...typed}
@@ -42,7 +43,11 @@ export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) 
     return path
   }
   const leave = (more: Fields, {officialId} = clerk) =>
-    send(`${officialLeavePath(officialId)}/paper`, {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more}, [])
+    send(
+      `${officialLeavePath(officialId)}/paper`,
+      {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more},
+      [],
+    )
   async function agreement(more: Fields = {}) {
     const path = await post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId: treasury, ...more})
     for (const each of agreementIndicatorInputs) await post(`${path}/indicators`, each)

@@ -17,7 +17,8 @@ export async function recordAndEnforceOrder(
   head: Record<string, string>,
   line?: Record<string, string>,
 ) {
-  const at = (await hr.post('/personnel/orders/recorded', {...recordedOrderInput, ...head})).location?.split('?')[0] ?? ''
+  const at =
+    (await hr.post('/personnel/orders/recorded', {...recordedOrderInput, ...head})).location?.split('?')[0] ?? ''
   if (line) t.is((await hr.post(`${at}/lines`, line)).status, 303)
   t.is((await hr.post(`${at}/enforcement`, {version: '1'})).status, 303)
   await runJobs(deps)

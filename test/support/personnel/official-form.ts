@@ -4,7 +4,7 @@ import {type OfficialFormBody, readOfficialForm} from '#modules/personnel/offici
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
-import type {TestResponse, Client} from '../app.ts'
+import type {Client, TestResponse} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {fakeNationalId} from './personnel-file.ts'
 
@@ -34,8 +34,17 @@ export const newOfficialInput = (number: number, unitId: string, more: Fields = 
 })
 
 /** Adds an official to the register, as the form would. */
-export async function insertOfficialFromForm(deps: Deps, number: number, unitId: string, more: Fields = {}): Promise<OfficialRow> {
-  const {values} = readOfficialForm(newOfficialInput(number, unitId, more) as OfficialFormBody, deps.clock.today(), true)
+export async function insertOfficialFromForm(
+  deps: Deps,
+  number: number,
+  unitId: string,
+  more: Fields = {},
+): Promise<OfficialRow> {
+  const {values} = readOfficialForm(
+    newOfficialInput(number, unitId, more) as OfficialFormBody,
+    deps.clock.today(),
+    true,
+  )
   const row = buildNewOfficialRow(deps.keys, newId(), values as ParsedOfficial, deps.clock.now())
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await insertOfficials(tx.db, [row], tx)

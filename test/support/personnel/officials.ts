@@ -12,7 +12,11 @@ let last = 500_000
  * Inserts a fictitious official of a unit into the register. `more` overrides single values.
  * @returns The official's id.
  */
-export async function insertTestOfficial(deps: Deps, unitId: string, more: Partial<ParsedOfficial> = {}): Promise<string> {
+export async function insertTestOfficial(
+  deps: Deps,
+  unitId: string,
+  more: Partial<ParsedOfficial> = {},
+): Promise<string> {
   last += 1
   const official: ParsedOfficial = {
     nationalId: fakeNationalId(last),

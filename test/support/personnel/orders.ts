@@ -1,8 +1,11 @@
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
-import {type NewOrderLine, blankOrderLine} from '#modules/personnel/order/line/line.ts'
+import {blankOrderLine, type NewOrderLine} from '#modules/personnel/order/line/line.ts'
 
 /** Builds an order entry for an official, with only the changes given in `more`. */
-export const orderLineInput = (officialId: string, more: Partial<NewOrderLine> = {}): NewOrderLine => ({...blankOrderLine(officialId), ...more})
+export const orderLineInput = (officialId: string, more: Partial<NewOrderLine> = {}): NewOrderLine => ({
+  ...blankOrderLine(officialId),
+  ...more,
+})
 
 const numbers = (function* () {
   for (let number = 1; ; number += 1) yield String(number)

@@ -1,5 +1,9 @@
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '#modules/personnel/workbook/columns.ts'
+import {
+  type PersonnelColumnField,
+  personnelColumnHeading,
+  personnelWorkbookColumns,
+} from '#modules/personnel/workbook/columns.ts'
 
 /** A row of a personnel workbook, by the fields of its columns. */
 export type PersonnelWorkbookRow = Partial<Record<PersonnelColumnField, WrittenCell>>
@@ -45,7 +49,10 @@ export const personnelWorkbookRow = (number: number, more: PersonnelWorkbookRow 
 export const allWorkbookFields: readonly PersonnelColumnField[] = personnelWorkbookColumns.map(({field}) => field)
 
 /** A workbook of these people with only these columns, as bytes. */
-export const buildPersonnelWorkbook = (people: readonly PersonnelWorkbookRow[], fields: readonly PersonnelColumnField[] = allWorkbookFields): Promise<Uint8Array> =>
+export const buildPersonnelWorkbook = (
+  people: readonly PersonnelWorkbookRow[],
+  fields: readonly PersonnelColumnField[] = allWorkbookFields,
+): Promise<Uint8Array> =>
   writeWorkbook({
     sheet: 'บุคลากร',
     headings: fields.map(personnelColumnHeading),

@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import type {Day} from '#thai'
 import {createLinkedForm} from '../../duties/linked-form.ts'
 import {leaveOffice} from './leave.ts'
-import {postOfficialCorrection, type Fields} from './official-form.ts'
+import {type Fields, postOfficialCorrection} from './official-form.ts'
 
 /** An office with a head of HR and one official, whose file has been corrected with the given fields. */
 export async function officeWithFile(t: ExecutionContext, fields?: Fields) {

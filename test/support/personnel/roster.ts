@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {type TestResponse, serve, testDeps} from '../app.ts'
+import {serve, type TestResponse, testDeps} from '../app.ts'
 import {htmlProblems} from '../html.ts'
 import {person} from '../people.ts'
 import {type Fields, insertOfficialFromForm} from './official-form.ts'

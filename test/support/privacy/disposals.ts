@@ -6,7 +6,11 @@ import type {Client} from '../app.ts'
 export const privacyRootPath = '/duties/privacy'
 
 /** Returns functions that create, approve and carry out disposal lists and place legal holds, through the pages. */
-export function disposalListActions(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
+export function disposalListActions(
+  t: ExecutionContext,
+  deps: Deps,
+  {chief, governor}: Record<'chief' | 'governor', Client>,
+) {
   async function offered(who: Client, kind = 'matter'): Promise<string[]> {
     const page = await who.get(`${privacyRootPath}/retention/${kind}/list`)
     t.is(page.status, 200)

@@ -1,7 +1,7 @@
 // Fixtures for data subject requests and data breaches that have a pending duty. Each return value can be passed to the
 // scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
-import {dataBreachesUrl, locationHeader, privacyOffice, dataRequestsUrl} from './privacy.ts'
+import {dataBreachesUrl, dataRequestsUrl, locationHeader, privacyOffice} from './privacy.ts'
 
 /** A request that was received on 4 January 2027. */
 export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {

@@ -26,7 +26,8 @@ export const tablesOfMatchingRows = (lines: string[], texts: string[]): string[]
   ...new Set(lines.filter((line) => texts.some((text) => line.includes(text))).map((line) => line.split(' ')[0] ?? '')),
 ]
 
-export const findTablesContaining = async (deps: Deps, text: string) => tablesOfMatchingRows(await findRowsContaining(deps), [text])
+export const findTablesContaining = async (deps: Deps, text: string) =>
+  tablesOfMatchingRows(await findRowsContaining(deps), [text])
 
 /** Lists the columns whose name in the form `table.column` matches the pattern. */
 export async function findColumnsMatching({db}: Deps, pattern: RegExp): Promise<string[]> {

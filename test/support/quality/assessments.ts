@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
-import {readPageJson, postAccepted} from '../audit/audit-plans.ts'
+import {postAccepted, readPageJson} from '../audit/audit-plans.ts'
 
 type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
 
@@ -32,7 +32,8 @@ export const submitAllPracticeScores = async (
   assessment: string,
   points: string,
   but: Record<string, string> = {},
-): Promise<string> => postAccepted(t, who, `${assessment}/scores`, await buildPracticeScoresInput(who, assessment, points, but))
+): Promise<string> =>
+  postAccepted(t, who, `${assessment}/scores`, await buildPracticeScoresInput(who, assessment, points, but))
 
 /** Submits one practice's form with its prefilled values, overridden by `more`. */
 export async function submitPracticeForm(
@@ -51,7 +52,12 @@ export async function submitPracticeForm(
 }
 
 /** Concludes an assessment on the day that the form suggests. */
-export async function submitAssessmentConclusion(t: ExecutionContext, who: Staff, assessment: string, summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน') {
+export async function submitAssessmentConclusion(
+  t: ExecutionContext,
+  who: Staff,
+  assessment: string,
+  summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน',
+) {
   const {form} = await readPageJson(who, `${assessment}/conclusion`)
   const {value: completedOn} = form.fields.completedOn
   return postAccepted(t, who, `${assessment}/conclusion`, {

@@ -59,7 +59,9 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
   const done = {state: 'follow-up', reportSubmittedOn: '2026-02-01', reportDecidedOn: '2026-02-10'} as const
   const engagements: string[] = []
   for (const [at, kind] of kinds.entries())
-    engagements.push(await insertTestEngagement(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
+    engagements.push(
+      await insertTestEngagement(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}),
+    )
   const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const register = async (more: Record<string, string | string[]> = {}) =>
     idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput(more)))

@@ -4,9 +4,9 @@ import type {Client} from '../app.ts'
 import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
 import {recordedColumns} from '../compliance/rule-subjects.ts'
 import {person} from '../people.ts'
-import {runJobsOrFail, provinceName, treasury} from '../performance/appraisals.ts'
+import {provinceName, runJobsOrFail, treasury} from '../performance/appraisals.ts'
 import {paperRound, sendWithScan} from '../performance/paper-rounds.ts'
-import {prefilledValues, type Fields} from '../personnel/official-form.ts'
+import {type Fields, prefilledValues} from '../personnel/official-form.ts'
 
 export const roundsPath = '/personnel/salary-rounds'
 
@@ -48,7 +48,11 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   await office.announce()
   const people = {} as Record<keyof typeof staff, {id: string; client: Client}>
   for (const [firstName, {score: _, ...own}] of Object.entries(staff))
-    people[firstName as keyof typeof staff] = await office.somebody(energyOfficeName, {firstName, surname: 'ทดสอบ', ...own})
+    people[firstName as keyof typeof staff] = await office.somebody(energyOfficeName, {
+      firstName,
+      surname: 'ทดสอบ',
+      ...own,
+    })
 
   async function save(path: string, typed: Fields = {}, by = hr) {
     const answer = await submitWithOverrides(by, path, typed)

@@ -110,11 +110,17 @@ export async function attemptAsUser(
 export async function openEngagementAtAgency({deps, people, unit}: SequenceOffice, agencyId: string): Promise<string> {
   const caller = await loadCurrentCaller(deps, {...people.chief, client: undefined as never})
   const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
-  return transact(deps, caller, (tx) => openSpecialEngagement(tx, unit, {...input, specialLetter: null, personDays: 20}))
+  return transact(deps, caller, (tx) =>
+    openSpecialEngagement(tx, unit, {...input, specialLetter: null, personDays: 20}),
+  )
 }
 
 /** Loads all data of an engagement as of a date, without permission checks. */
-export async function loadEngagementSnapshot({deps: {db}, officials, people}: SequenceOffice, id: string, today: string) {
+export async function loadEngagementSnapshot(
+  {deps: {db}, officials, people}: SequenceOffice,
+  id: string,
+  today: string,
+) {
   const engagement = await engagementById(db, id)
   if (!engagement) throw new Error('it was opened')
   const [report] = await db

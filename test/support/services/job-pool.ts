@@ -2,7 +2,7 @@
 import {spawn} from 'node:child_process'
 import {availableParallelism, totalmem} from 'node:os'
 import {createInterface} from 'node:readline'
-import {type TestRunOutcome, parseAvaOutput} from '../outcome.ts'
+import {parseAvaOutput, type TestRunOutcome} from '../outcome.ts'
 
 /**
  * The number of parallel test processes. It exceeds the number of cores, because tests also wait for other programs. It

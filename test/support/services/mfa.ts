@@ -3,8 +3,8 @@ import type {ExecutionContext} from 'ava'
 import {TOTP} from 'otpauth'
 import type {Deps, Role} from '#core'
 import {once} from '#lib'
-import {hashPassword} from '#services/accounts/password.ts'
-import {type TestResponse, type Client, serve, testDeps} from '../app.ts'
+import {hashPassword} from '#services/accounts/password/password.ts'
+import {type Client, serve, type TestResponse, testDeps} from '../app.ts'
 import {person} from '../people.ts'
 
 export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
@@ -41,7 +41,12 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
     const {key} = (await client.getJson('/sign-in/factor/app')).json()
     const answer = await client.postJson('/sign-in/factor/app', {code: generateTotpCode(key, deps.clock.now())})
     const {codes = '', onward} = answer.json()
-    return {key: key as string, codes: codes.split('\n') as string[], onward, client: withSessionFromResponse(client, answer)}
+    return {
+      key: key as string,
+      codes: codes.split('\n') as string[],
+      onward,
+      client: withSessionFromResponse(client, answer),
+    }
   }
   return {
     deps,
@@ -69,4 +74,5 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
   }
 }
 
-export const hasValidSession = async (client: Client): Promise<boolean> => (await client.getJson('/account')).status === 200
+export const hasValidSession = async (client: Client): Promise<boolean> =>
+  (await client.getJson('/account')).status === 200

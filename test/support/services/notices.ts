@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {digestJob} from '#services/notifications/planning.ts'
-import {setConfirmedEmail, advanceClockMinutes, withMail} from './smtp.ts'
+import {advanceClockMinutes, setConfirmedEmail, withMail} from './smtp.ts'
 
 export const testEmailAddress = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`
 
@@ -12,7 +12,8 @@ export const testEmailAddress = (accountId: string): string => `${accountId.toLo
  */
 export async function withNotices(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, site?: string) {
   const smtp = await withMail(t, deps, site)
-  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await setConfirmedEmail(deps, id, testEmailAddress(id))
+  for (const {id} of await deps.db.selectFrom('account').select('id').execute())
+    await setConfirmedEmail(deps, id, testEmailAddress(id))
   async function soon() {
     advanceClockMinutes(deps, 1)
     await runJobs(deps)

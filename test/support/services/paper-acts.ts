@@ -2,9 +2,9 @@
 // paper.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {submitWithScan, scan} from '../audit/audit-paper.ts'
-import {idFromPath, planItemInput, extractFormErrors, postAccepted} from '../audit/audit-plans.ts'
-import {fieldworkFromPaperInput, findingHeadings, buildCsvUploads} from '../moving-in/audit.ts'
+import {scan, submitWithScan} from '../audit/audit-paper.ts'
+import {extractFormErrors, idFromPath, planItemInput, postAccepted} from '../audit/audit-plans.ts'
+import {buildCsvUploads, fieldworkFromPaperInput, findingHeadings} from '../moving-in/audit.ts'
 import type {FourAccountOffice} from './four-accounts.ts'
 
 export const today = '25/1/2570'
@@ -22,7 +22,8 @@ export async function submitAcceptedWithScan(
   return sent
 }
 
-export const planItem = ({treasury, auditor}: FourAccountOffice) => planItemInput({agency: treasury, auditors: [auditor.officialId]})
+export const planItem = ({treasury, auditor}: FourAccountOffice) =>
+  planItemInput({agency: treasury, auditors: [auditor.officialId]})
 
 export async function draftPlan(t: ExecutionContext, office: FourAccountOffice) {
   const plan = await postAccepted(t, office.auditor, '/audit/plans', {year: '2570'})
@@ -43,7 +44,10 @@ export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}
 
 export async function plannedAudit(t: ExecutionContext, office: FourAccountOffice) {
   const {auditor, governor} = office
-  await submitAcceptedWithScan(t, auditor, `${await draftPlan(t, office)}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
+  await submitAcceptedWithScan(t, auditor, `${await draftPlan(t, office)}/from-paper`, {
+    doneOn: '25/9/2569',
+    signer: governor.name,
+  })
   const {text} = await auditor.client.get('/audit/engagements')
   return postAccepted(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
 }
@@ -103,6 +107,12 @@ export async function seatedCommittee(t: ExecutionContext, {secretary, provinceI
     `${treasurer.name},ข้าราชการที่ได้รับเลือก,กระทรวงการคลัง`,
     'หัวหน้าสำนักงานจังหวัด,เลขานุการ,',
   ]
-  await submitAcceptedWithScan(t, secretary, `${committee}/members/import`, {}, buildCsvUploads(['ชื่อ-สกุล,ตำแหน่งในคณะ,กระทรวง', ...seats]))
+  await submitAcceptedWithScan(
+    t,
+    secretary,
+    `${committee}/members/import`,
+    {},
+    buildCsvUploads(['ชื่อ-สกุล,ตำแหน่งในคณะ,กระทรวง', ...seats]),
+  )
   return idFromPath(committee)
 }

@@ -71,7 +71,8 @@ export async function loadCurrentCaller(deps: Deps, {accountId}: Staff): Promise
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const readApprovalPage = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readApprovalPage = async ({client}: Pick<Staff, 'client'>, path: string) =>
+  (await client.getJson(path)).json()
 
 const versionOf = async (deps: Deps, paper: string) =>
   String(
@@ -87,7 +88,12 @@ const versionOf = async (deps: Deps, paper: string) =>
 type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
 
 /** Signs an approval request on screen, by default at its current version. */
-export async function signRequestOnScreen({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<TestResponse> {
+export async function signRequestOnScreen(
+  {deps}: {deps: Deps},
+  {client}: Staff,
+  paper: string,
+  input: Signed,
+): Promise<TestResponse> {
   const version = input.version ?? (await versionOf(deps, paper))
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
 }

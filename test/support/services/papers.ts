@@ -42,7 +42,12 @@ const of =
 const named = (ids: string[]) => new Map(ids.map((id) => [id, `เอกสาร ${id.slice(-3)}`]))
 
 /** Creates records of one account; returns their ids. */
-export async function insertFakeRecords(deps: Deps, {accountId}: TestPerson, count = 1, kind = 'Paper'): Promise<string[]> {
+export async function insertFakeRecords(
+  deps: Deps,
+  {accountId}: TestPerson,
+  count = 1,
+  kind = 'Paper',
+): Promise<string[]> {
   const now = deps.clock.now()
   const none = {result: null, error: null, said: null, slot: null, leaseUntil: null, leasedBy: null, finishedAt: null}
   const rows = Array.from({length: count}, () => ({

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
 
 export const buildSearchUrl = (q: string, more: Record<string, string> = {}) =>

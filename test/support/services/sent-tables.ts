@@ -4,16 +4,25 @@ import fc from 'fast-check'
 import type {Role} from '#core'
 import {openQuestions, readTable, type TableForm} from '#lib/tables'
 import {type Client, serve, testDeps} from '../app.ts'
-import {type CleanTable, readCleanTable, type Layout, applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../formats/table-forms.ts'
+import {
+  applyTableLayouts,
+  type CleanTable,
+  type Layout,
+  readCleanTable,
+  tableLayouts,
+  writeThirdPartyWorkbook,
+} from '../formats/table-forms.ts'
 import {person} from '../people.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
 type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
 
-export const listImportQuestions = ({reading}: Seen): string[] => reading.questions.map(({column, value}) => value ?? column)
+export const listImportQuestions = ({reading}: Seen): string[] =>
+  reading.questions.map(({column, value}) => value ?? column)
 
-export const workbookWithLayouts = (table: CleanTable, ...forms: Layout[]): Buffer => writeThirdPartyWorkbook(applyTableLayouts(table, forms))
+export const workbookWithLayouts = (table: CleanTable, ...forms: Layout[]): Buffer =>
+  writeThirdPartyWorkbook(applyTableLayouts(table, forms))
 
 /** Returns the table with its headings and cell values replaced according to `labels`. */
 export const replaceTableTexts = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
@@ -49,7 +58,12 @@ export function assertSameAcrossLayouts<F extends string>(t: ExecutionContext, c
 }
 
 /** Sends lines of CSV as a person does, with the hidden fields of the rendered form. */
-export async function uploadCsvLines(client: Client, path: string, lines: string[], fields: Record<string, string> = {}) {
+export async function uploadCsvLines(
+  client: Client,
+  path: string,
+  lines: string[],
+  fields: Record<string, string> = {},
+) {
   const inputs = (await client.get(path)).text.matchAll(/name="(submission|version|confirmed)" value="(\w+)"/g)
   const hidden = Object.fromEntries(inputs.map(([, name, value]) => [name, value]))
   return client.upload(
@@ -63,7 +77,10 @@ export async function uploadCsvLines(client: Client, path: string, lines: string
  * Loads the import preview to which a response redirects. `rows` has the row numbers that the preview mentions, by type
  * of note.
  */
-export async function followToImportPreview(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
+export async function followToImportPreview(
+  client: Client,
+  {location, status, text}: Awaited<ReturnType<Client['get']>>,
+) {
   if (!location) throw new Error(`no preview: ${status} ${text.split('<main')[1]?.replace(/<[^>]*>/g, '')}`)
   const {reading} = (await client.getJson(location)).json()
   const notes: {kind: string; rows: {row: string}[]}[] = reading.notes

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import type {Client} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
 import {extractFormErrors} from '../audit/audit-plans.ts'
-import {isAwaitingVerification, confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
 import {type FourAccountOffice, fourAccountOffice} from './four-accounts.ts'
 
 type Named = {name: string}

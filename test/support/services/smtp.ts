@@ -34,7 +34,9 @@ async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPSe
     closeTimeout: 1,
     onConnect: (_session, done) => (smtp.mode === 'hang' ? undefined : done()),
     onAuth: ({username, password}, _session, done) =>
-      username === 'mukda' && password === 'p@ss word' ? done(null, {user: username}) : done(smtpErrorResponse(535, 'No')),
+      username === 'mukda' && password === 'p@ss word'
+        ? done(null, {user: username})
+        : done(smtpErrorResponse(535, 'No')),
     onRcptTo({address: path}, _session, done) {
       const code = smtp.refuse.get(path)
       done(code ? smtpErrorResponse(code, `<${path}> is not taken`) : null)

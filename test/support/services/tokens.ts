@@ -2,7 +2,12 @@ import {modules} from '#app/modules.ts'
 import {listTokenAreas} from '#services/api'
 import type {Client} from '../app.ts'
 
-export const defaultTokenInput = {name: 'รายงานใน Excel', areas: listTokenAreas(modules), access: 'write', lastDay: '2027-04-15'}
+export const defaultTokenInput = {
+  name: 'รายงานใน Excel',
+  areas: listTokenAreas(modules),
+  access: 'write',
+  lastDay: '2027-04-15',
+}
 
 /** Creates an API client that sends a bearer token, and no cookie or origin. */
 export function apiClientWithToken(client: Client, secret: string) {

@@ -15,5 +15,7 @@ export async function reword(client: Client, editor: string, change: (text: stri
 export async function printedText(client: Client, address: string): Promise<string> {
   const {status, text} = await client.get(address)
   if (status !== 200) throw new Error(`${address} answered ${status}`)
-  return unescapeTemplateHtml((/<main.*<\/main>/s.exec(text)?.[0] ?? '').replace(/<\/(p|h\d|td|li)>/g, '\n').replace(/<[^>]*>/g, ''))
+  return unescapeTemplateHtml(
+    (/<main.*<\/main>/s.exec(text)?.[0] ?? '').replace(/<\/(p|h\d|td|li)>/g, '\n').replace(/<[^>]*>/g, ''),
+  )
 }

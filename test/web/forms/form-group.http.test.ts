@@ -146,29 +146,32 @@ once('field errors and cross-field errors are reported together, and the entered
   t.deepEqual(runs, [])
 })
 
-once('`run` receives the parsed values, files and version, and null for a field that does not apply to the record', async (t) => {
-  const {client, runs} = await office(t)
-  const bytes = Buffer.from('ข้อความ')
-  const typed = {
-    process: ' ก ',
-    progress: 'done',
-    dueOn: '5 ม.ค. 2570',
-    kind: 'financial',
-    version: '3',
-    unitId: 'another',
-  }
-  const answer = await client.upload('/trial/plain', typed, [
-    {field: 'files', name: 'a.txt', bytes},
-    {field: 'other', name: 'b.txt', bytes},
-  ])
-  t.like(answer, {status: 303, location: '/account'})
-  await client.post('/trial/followed', {process: 'ข', progress: 'done', files: 'not a file'})
-  const files = [{field: 'files', name: 'a.txt', bytes}]
-  t.deepEqual(runs, [
-    {input: {process: 'ก', progress: null, dueOn: '2027-01-05', copy: false, kind: ['financial'], files}, version: 3},
-    {input: {process: 'ข', progress: 'done', dueOn: null, copy: false, kind: [], files: []}, version: 0},
-  ])
-})
+once(
+  '`run` receives the parsed values, files and version, and null for a field that does not apply to the record',
+  async (t) => {
+    const {client, runs} = await office(t)
+    const bytes = Buffer.from('ข้อความ')
+    const typed = {
+      process: ' ก ',
+      progress: 'done',
+      dueOn: '5 ม.ค. 2570',
+      kind: 'financial',
+      version: '3',
+      unitId: 'another',
+    }
+    const answer = await client.upload('/trial/plain', typed, [
+      {field: 'files', name: 'a.txt', bytes},
+      {field: 'other', name: 'b.txt', bytes},
+    ])
+    t.like(answer, {status: 303, location: '/account'})
+    await client.post('/trial/followed', {process: 'ข', progress: 'done', files: 'not a file'})
+    const files = [{field: 'files', name: 'a.txt', bytes}]
+    t.deepEqual(runs, [
+      {input: {process: 'ก', progress: null, dueOn: '2027-01-05', copy: false, kind: ['financial'], files}, version: 3},
+      {input: {process: 'ข', progress: 'done', dueOn: null, copy: false, kind: [], files: []}, version: 0},
+    ])
+  },
+)
 
 once('a form that is sent twice runs once, and leads to the same page', async (t) => {
   const {client, runs} = await office(t)
@@ -202,15 +205,18 @@ once('the error for an empty select field says to choose an option, not to enter
   t.notRegex(text, /โปรดกรอกข้อมูลในช่องนี้/)
 })
 
-once('if a form cannot be shown again after a conflict, the error page shows only the text that the user entered', async (t) => {
-  const {client} = await office(t)
-  const sent = {process: '<b>ที่พิมพ์ไว้', kind: 'ที่เลือก', secret: 'ที่เป็นความลับ', other: 'ที่ไม่รู้จัก'}
-  const page = await client.post('/trial/over/strict', sent)
-  t.is(page.status, 409)
-  t.regex(page.text, /readonly>&lt;b&gt;ที่พิมพ์ไว้<\/textarea>/)
-  t.deepEqual(Object.keys((await client.postJson('/trial/over/strict', sent)).json().error), [
-    'kind',
-    'message',
-    'fields',
-  ])
-})
+once(
+  'if a form cannot be shown again after a conflict, the error page shows only the text that the user entered',
+  async (t) => {
+    const {client} = await office(t)
+    const sent = {process: '<b>ที่พิมพ์ไว้', kind: 'ที่เลือก', secret: 'ที่เป็นความลับ', other: 'ที่ไม่รู้จัก'}
+    const page = await client.post('/trial/over/strict', sent)
+    t.is(page.status, 409)
+    t.regex(page.text, /readonly>&lt;b&gt;ที่พิมพ์ไว้<\/textarea>/)
+    t.deepEqual(Object.keys((await client.postJson('/trial/over/strict', sent)).json().error), [
+      'kind',
+      'message',
+      'fields',
+    ])
+  },
+)

@@ -64,25 +64,31 @@ async function office(t: ExecutionContext) {
   return {runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
 }
 
-once('a hidden field keeps the value 0, and an error in an invisible field asks the user to reload the page', async (t) => {
-  const {client} = await office(t)
-  t.regex((await client.get('/trial/open/carried')).text, /type="hidden" name="place" value="0"/)
-  for (const name of ['carried', 'pressed', 'absent']) {
-    const path = `/trial/open/${name}`
-    t.regex((await client.post(path)).text, /เปิดหน้านี้ใหม่/, name)
-    t.deepEqual((await client.postJson(path)).json().error.fields, {place: 'โปรดกรอกข้อมูลในช่องนี้'}, name)
-  }
-  t.notRegex((await client.post('/trial/open/text')).text, /เปิดหน้านี้ใหม่/)
-  t.regex((await client.post('/trial/open/carried?lang=en')).text, /reload the page and try again/)
-})
+once(
+  'a hidden field keeps the value 0, and an error in an invisible field asks the user to reload the page',
+  async (t) => {
+    const {client} = await office(t)
+    t.regex((await client.get('/trial/open/carried')).text, /type="hidden" name="place" value="0"/)
+    for (const name of ['carried', 'pressed', 'absent']) {
+      const path = `/trial/open/${name}`
+      t.regex((await client.post(path)).text, /เปิดหน้านี้ใหม่/, name)
+      t.deepEqual((await client.postJson(path)).json().error.fields, {place: 'โปรดกรอกข้อมูลในช่องนี้'}, name)
+    }
+    t.notRegex((await client.post('/trial/open/text')).text, /เปิดหน้านี้ใหม่/)
+    t.regex((await client.post('/trial/open/carried?lang=en')).text, /reload the page and try again/)
+  },
+)
 
-once('a form does not open for a record that rejects changes, and a form opened earlier keeps its entered text when it is rejected', async (t) => {
-  const {client} = await office(t)
-  t.is((await client.get('/trial/over/text')).status, 409)
-  const late = await client.post('/trial/over/text', {process: 'พิมพ์ไว้', password: 'x'})
-  t.is(late.status, 409)
-  t.true(late.text.includes('พิมพ์ไว้'))
-})
+once(
+  'a form does not open for a record that rejects changes, and a form opened earlier keeps its entered text when it is rejected',
+  async (t) => {
+    const {client} = await office(t)
+    t.is((await client.get('/trial/over/text')).status, 409)
+    const late = await client.post('/trial/over/text', {process: 'พิมพ์ไว้', password: 'x'})
+    t.is(late.status, 409)
+    t.true(late.text.includes('พิมพ์ไว้'))
+  },
+)
 
 once('a form redirects to the page that its `elsewhere` option returns', async (t) => {
   const {client} = await office(t)
@@ -117,15 +123,12 @@ once('a button-only form has no page, and redirects back after it is submitted',
   t.deepEqual(runs, [{}])
 })
 
-once(
-  'every POST route is a declared form, except for signing in and tracking a case by receipt code',
-  async (t) => {
-    const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
-    const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
-    t.true(posts.length > 600)
-    t.deepEqual(
-      undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),
-      [],
-    )
-  },
-)
+once('every POST route is a declared form, except for signing in and tracking a case by receipt code', async (t) => {
+  const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
+  const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
+  t.true(posts.length > 600)
+  t.deepEqual(
+    undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),
+    [],
+  )
+})

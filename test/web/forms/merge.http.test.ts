@@ -110,17 +110,20 @@ once('a form that was redisplayed with a field error can still be merged with co
   t.like(record, {process: 'ใหม่', dueOn: '2027-02-01', copy: false})
 })
 
-once('a stale form whose baseline is missing, malformed or from another account gets a plain version conflict', async (t) => {
-  const {client, signIn, opened, changeMeanwhile} = await office(t)
-  const foreign = (await open(await signIn())).baseline
-  t.not(foreign, opened.baseline, 'the hashes of the same values differ between accounts')
-  changeMeanwhile({dueOn: '2027-02-01'})
-  const {baseline, ...withoutBaseline} = opened
-  t.is((await client.postJson('/trial/edit', withoutBaseline)).status, 409)
-  for (const other of ['', '1.x', 'ก.ข', foreign, baseline.replace(/^1/, '0')])
-    t.is((await client.post('/trial/edit', {...opened, baseline: other})).status, 409, other)
-  t.is((await client.post('/trial/edit', opened)).status, 303)
-})
+once(
+  'a stale form whose baseline is missing, malformed or from another account gets a plain version conflict',
+  async (t) => {
+    const {client, signIn, opened, changeMeanwhile} = await office(t)
+    const foreign = (await open(await signIn())).baseline
+    t.not(foreign, opened.baseline, 'the hashes of the same values differ between accounts')
+    changeMeanwhile({dueOn: '2027-02-01'})
+    const {baseline, ...withoutBaseline} = opened
+    t.is((await client.postJson('/trial/edit', withoutBaseline)).status, 409)
+    for (const other of ['', '1.x', 'ก.ข', foreign, baseline.replace(/^1/, '0')])
+      t.is((await client.post('/trial/edit', {...opened, baseline: other})).status, 409, other)
+    t.is((await client.post('/trial/edit', opened)).status, 303)
+  },
+)
 
 once('numbered rows are not merged if both users changed rows', async (t) => {
   const {client, opened, changeMeanwhile} = await office(t)

@@ -104,5 +104,8 @@ test('the assets for a first visit total less than 100 kB when compressed', asyn
 test('stylesheet subsetting keeps only the rules whose classes are used in a view', (t) => {
   const css =
     '@charset "x";a{b:c}.card .x,.card:not(.gone){d:"};e"}.gone{f:g}@media print{.gone{h:i}.card{j:k}}@media x{.gone{l:m}}@keyframes n{to{o:p}}'
-  t.is(removeUnusedCss(css, new Set(['card'])), 'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}')
+  t.is(
+    removeUnusedCss(css, new Set(['card'])),
+    'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}',
+  )
 })

@@ -24,9 +24,12 @@ quick(test)('an English page translates the terms that it shows, and a Thai page
   t.notRegex(render('sample/shown', model, 'th'), /Professional/)
 })
 
-quick(test)('an English page does not translate form values, user text, field help, documents or imported data', (t) => {
-  for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
-})
+quick(test)(
+  'an English page does not translate form values, user text, field help, documents or imported data',
+  (t) => {
+    for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
+  },
+)
 
 quick(test)('markup next to a translated term is still escaped', (t) => {
   t.true(render('sample/shown', {...model, level: `<b>${level}`}, 'en').includes('>&lt;b&gt;Professional'))

@@ -4,17 +4,17 @@ import {z} from 'zod'
 import {langs, translator} from '#core'
 import {
   baht,
+  checkboxFlag,
   choice,
   choices,
-  checkboxFlag,
   optionalBaht,
   optionalChoice,
   optionalText,
   optionalThaiDate,
   optionalWholeNumber,
   requiredText,
-  thaiDate,
   requiredTickedIds,
+  thaiDate,
   wholeNumber,
   zodProblems,
 } from '#web/fields'

@@ -3,7 +3,7 @@ import test from 'ava'
 import {langs} from '#core'
 import {createRenderer} from '#web'
 import {htmlProblems} from '../../support/html.ts'
-import {allPartialsTemplate, sampleLayout, samplePageModel, copyViewsWith} from './sample.ts'
+import {allPartialsTemplate, copyViewsWith, sampleLayout, samplePageModel} from './sample.ts'
 
 const render = createRenderer(
   copyViewsWith({
@@ -29,7 +29,8 @@ const render = createRenderer(
 )
 
 test('a page with every partial on it is valid HTML in both languages', async (t) => {
-  for (const lang of langs) t.deepEqual(await htmlProblems(render('sample/everything', samplePageModel(lang), lang)), [])
+  for (const lang of langs)
+    t.deepEqual(await htmlProblems(render('sample/everything', samplePageModel(lang), lang)), [])
 })
 
 test('a page without a user, banner, flash, crumbs or any slot but the main one is valid HTML', async (t) => {

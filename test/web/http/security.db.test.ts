@@ -1,8 +1,8 @@
 import {once} from 'node:events'
 import {request} from 'node:http'
 import test from 'ava'
+import {appendFieldValue} from '#web/http/body-limits.ts'
 import {resolveClientAddress} from '#web/http/request.ts'
-import {appendFieldValue} from '#web/http/sent.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -112,7 +112,8 @@ quick(test)('X-Forwarded-For is used only if it comes from a configured trusted 
 })
 
 quick(test)('a port added by a proxy is stripped from the client’s IP address', (t) => {
-  const sender = (forwarded: string) => resolveClientAddress({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
+  const sender = (forwarded: string) =>
+    resolveClientAddress({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
   for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])
     t.is(sender(each), '198.51.100.1')
   for (const each of ['[2001:db8::1:80]:50123', '[2001:db8::1:80]', '2001:db8::1:80'])

@@ -8,14 +8,14 @@ import {englishView} from '#web/rendering/english-view.ts'
 import {pageParts} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
-import {allPartialsTemplate, samplePageModel, copyViewsWith} from './sample.ts'
+import {allPartialsTemplate, copyViewsWith, samplePageModel} from './sample.ts'
 
 const views = [...readViews(viewsFolder)]
 const found = (pattern: RegExp) =>
   views.flatMap(([path, source]) => [...source.matchAll(pattern)].map(([text]) => `${path}: ${text}`))
 
 test('no view has unescaped output or an unquoted attribute', (t) => {
-  t.deepEqual(found(/\{\{\{|\{\{&|\{\{~(?!\#)/g), [])
+  t.deepEqual(found(/\{\{\{|\{\{&|\{\{~(?!#)/g), [])
   const unquoted = views.flatMap(([path, source]) =>
     [
       ...source
@@ -81,7 +81,9 @@ test('a template with its partials inlined renders the same HTML as plain Handle
       ...pageParts((path, values) => plain.compile(sources.get(path) ?? '')(values)),
     })
     for (const [path, source] of sources) plain.registerPartial(path, source)
-    const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(samplePageModel(lang))
+    const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(
+      samplePageModel(lang),
+    )
     const fast = createRenderer(folder)('sample/everything', samplePageModel(lang), lang)
     const bare = (text: string) => text.replace(/\s+/g, ' ').replace(/> </g, '><')
     t.is(bare(fast), bare(slow))

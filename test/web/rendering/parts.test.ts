@@ -12,7 +12,10 @@ function render(template: string, model: object = {}, lang: Lang = 'th'): string
   const handlebars = Handlebars.create()
   const fill = (source = '', values = model) => handlebars.compile(source, {strict: true})(values)
   handlebars.registerPartial(Object.fromEntries(views))
-  handlebars.registerHelper({...createTemplateHelpers(lang), ...pageParts((path, values) => fill(views.get(path), values))})
+  handlebars.registerHelper({
+    ...createTemplateHelpers(lang),
+    ...pageParts((path, values) => fill(views.get(path), values)),
+  })
   const source = joinTemplateLines(template)
   return fill(lang === 'en' ? englishView('sample', source) : source)
 }

@@ -68,7 +68,9 @@ export function replicateRowLocks(db: Writer): KyselyPlugin {
       const keys = new Set(result.rows.map((row) => row[camelCase(key)]))
       if (keys.has(undefined)) throw new Error(`a lock must select ${table}.${key}`)
       const column = findLockTouchColumn(table)
-      await inBatches([...keys], (some) => (column ? touchRows(db, {table, key, column}, some) : writeLockPlaceholders(db, table, some)))
+      await inBatches([...keys], (some) =>
+        column ? touchRows(db, {table, key, column}, some) : writeLockPlaceholders(db, table, some),
+      )
       return result
     },
   }

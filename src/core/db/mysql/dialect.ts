@@ -19,7 +19,11 @@ const openSocketWithHost = (address: Address) =>
  * Creates the connection pools for one database host. The driver is imported lazily, so that the embedded database
  * starts without it.
  */
-async function createHost(servers: DatabaseServers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<DatabaseHost> {
+async function createHost(
+  servers: DatabaseServers,
+  {login, socketPath, ssl}: ServerUrl,
+  address: Address,
+): Promise<DatabaseHost> {
   const {createPool} = await import('mysql2')
   const options = {
     ...login,

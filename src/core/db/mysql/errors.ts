@@ -11,7 +11,11 @@ type Fault = {code?: string; errno?: number; message?: string}
 
 export const isHostUnavailableError = (error: unknown): boolean => {
   const {code, errno, message} = (error ?? {}) as Fault
-  return hostUnavailableCodes.test(String(code)) || errno === connectionKilled || (message?.endsWith('in closed state') ?? false)
+  return (
+    hostUnavailableCodes.test(String(code)) ||
+    errno === connectionKilled ||
+    (message?.endsWith('in closed state') ?? false)
+  )
 }
 
 export const databaseTimeoutError = (message = 'the database does not answer', cause?: unknown) =>

@@ -2,7 +2,7 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
 import {isReusableStatement} from '../cached-texts.ts'
-import {isHostUnavailableError, databaseTimeoutError, withConnectionAdvice} from './errors.ts'
+import {databaseTimeoutError, isHostUnavailableError, withConnectionAdvice} from './errors.ts'
 
 /** The hosts listed in one database URL, with their shared state. */
 export type DatabaseServers = {hosts: DatabaseHost[]; isCluster: boolean; answeredAt: number}
@@ -65,7 +65,8 @@ async function awaitHostResponse<T>(host: DatabaseHost, answer: Promise<T>, limi
     return await promise
   } catch (error) {
     const isFailedNode = host.servers.isCluster && isHostUnavailableError(error)
-    if (isFailedNode || lastingFailureCodes.test(String((error as {code?: string}).code))) host.awayUntil = Date.now() + avoidHostMs
+    if (isFailedNode || lastingFailureCodes.test(String((error as {code?: string}).code)))
+      host.awayUntil = Date.now() + avoidHostMs
     if (isFailedNode) void monitorHost(host)
     throw error
   } finally {
@@ -103,7 +104,8 @@ async function monitorHost(host: DatabaseHost): Promise<void> {
   let isWell = (await isSynced(host, localStateQuery)) || (await isSynced(host, localStateQuery))
   while (!isWell && host.servers.hosts.includes(host)) {
     host.hasFailed = true
-    if (host.servers.hosts.some((other) => !other.hasFailed)) for (const giveUp of host.waiting) giveUp(databaseTimeoutError())
+    if (host.servers.hosts.some((other) => !other.hasFailed))
+      for (const giveUp of host.waiting) giveUp(databaseTimeoutError())
     await pause(healthCheckAfterMs, null, {ref: false})
     isWell = await isSynced(host, syncedStateQuery)
     if (isWell) host.awayUntil = 0
@@ -117,7 +119,12 @@ export type HostConnection = {host: DatabaseHost; connection: PoolConnection}
 const usedAt = new WeakMap<PoolConnection, number>()
 
 /** Sends a statement. Frequent ones are prepared, so that the server parses and plans them once and not every time. */
-export async function sendStatement({host, connection}: HostConnection, text: string, values?: unknown, limit = queryTimeoutMs) {
+export async function sendStatement(
+  {host, connection}: HostConnection,
+  text: string,
+  values?: unknown,
+  limit = queryTimeoutMs,
+) {
   const answer = new Promise<unknown>((resolve, reject) => {
     const done = (error: unknown, result: unknown) => (error ? reject(error) : resolve(result))
     if (isReusableStatement(text)) connection.execute(text, values as [], done)
@@ -143,7 +150,10 @@ const onlyMysql = `/*!80003 , group_concat_max_len=1048576, sort_buffer_size=209
 
 async function setUp(line: HostConnection): Promise<void> {
   // A transaction that waits for a lock fails after ten seconds.
-  await sendStatement(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`)
+  await sendStatement(
+    line,
+    `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`,
+  )
   await sendStatement(line, 'set session transaction isolation level read committed')
   const [replication] = (await sendStatement(line, "show global variables like 'wsrep_on'")) as StatusRows
   if (replication?.Value !== 'ON') return
@@ -158,7 +168,10 @@ export async function connectToHost(host: DatabaseHost): Promise<HostConnection>
     host.pool.getConnection((error, connection) => (error ? reject(error) : resolve(connection))),
   )
   try {
-    const line = {host, connection: await awaitHostResponse(host, coming, host.servers.isCluster ? queryTimeoutMs : null)}
+    const line = {
+      host,
+      connection: await awaitHostResponse(host, coming, host.servers.isCluster ? queryTimeoutMs : null),
+    }
     const used = usedAt.get(line.connection)
     if (used === undefined) await setUp(line)
     else if (Date.now() - used >= pingAfterIdleMs) await sendStatement(line, 'do 1', [], pingTimeoutMs)

@@ -2,8 +2,8 @@
 // connections, hang or have left the cluster.
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
-import {isHostUnavailableError, databaseTimeoutError, markIfTransient, retryDuringFailover} from './errors.ts'
-import {sendStatement, type HostConnection, connectToHost, rankHost, type DatabaseServers} from './host.ts'
+import {databaseTimeoutError, isHostUnavailableError, markIfTransient, retryDuringFailover} from './errors.ts'
+import {connectToHost, type DatabaseServers, type HostConnection, rankHost, sendStatement} from './host.ts'
 
 async function connectToBestHost(servers: DatabaseServers): Promise<HostConnection> {
   let failure: unknown

@@ -63,7 +63,8 @@ function readTls(options: Option[], problems: string[]) {
     const part = /^(?:use|require)?(?:ssl|tls)(.*)/.exec(letters)?.[1]?.replace('rootcert', 'ca')
     if (part === '' || part === 'mode') {
       wishes.add(!tlsOffValues.test(value))
-      if (!tlsOnValues.test(value) && !tlsOffValues.test(value)) problems.push(`${name} has an unknown value. Example: ssl=true`)
+      if (!tlsOnValues.test(value) && !tlsOffValues.test(value))
+        problems.push(`${name} has an unknown value. Example: ssl=true`)
     } else if (part === 'ca' || part === 'cert' || part === 'key') {
       wishes.add(true)
       try {

@@ -2,7 +2,7 @@
 import {camelCase} from '../camel-case.ts'
 import {createReadingThread} from './reading-thread.ts'
 import {createSharedReadTransaction} from './shared-view.ts'
-import {readRowsAsArrays, type SqliteHandle, buildRowMapper, type CachedSqliteStatement} from './statements.ts'
+import {buildRowMapper, type CachedSqliteStatement, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
 /** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
 export type DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
@@ -32,9 +32,11 @@ function trackSlowStatements() {
    * Guesses whether a statement that has never run is slow. Once any query has been slow, aggregates and variants of
    * slow queries are assumed to be slow too.
    */
-  const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(stripWhereClause(text)))
+  const seemsSlow = (text: string) =>
+    slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(stripWhereClause(text)))
   return {
-    has: (text: string, {slowRuns}: CachedSqliteStatement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
+    has: (text: string, {slowRuns}: CachedSqliteStatement): boolean =>
+      slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2,
     note(text: string, statement: CachedSqliteStatement, ms: number): void {
       const isQuick = ms < (slowHeads.size > 0 ? slowMs : startThreadAfterMs)
       statement.slowRuns = isQuick ? 0 : (statement.slowRuns ?? 1) + 1

@@ -2,7 +2,7 @@
 import {flushCompileCache} from 'node:module'
 import {DatabaseSync, type StatementSync} from 'node:sqlite'
 import {parentPort, workerData} from 'node:worker_threads'
-import type {WorkerQueryResult, WorkerQueryFailure, WorkerQuery} from './reading-thread.ts'
+import type {WorkerQuery, WorkerQueryFailure, WorkerQueryResult} from './reading-thread.ts'
 
 // Save the compile cache now. The thread is terminated from outside, so Node.js would otherwise strip this file's types
 // again at every start.

@@ -148,7 +148,8 @@ export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promi
         if (finished.length > 0) db.exec('release change')
         rows += changed
         const committed = new Promise<void>((resolve, reject) => finished.push({resolve, reject}))
-        if (!queue.awaited() || finished.length === maxTransactionsPerCommit || rows > largeCommitRows) await commitAll()
+        if (!queue.awaited() || finished.length === maxTransactionsPerCommit || rows > largeCommitRows)
+          await commitAll()
         free()
         await committed
       } finally {

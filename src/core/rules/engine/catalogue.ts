@@ -5,11 +5,11 @@ import {
   builtInTerms,
   CatalogueError,
   type CatalogueProblem,
-  subjectMetadataKeys,
+  createProblemReporter,
   type ReportCatalogueProblem,
   type Rule,
-  createProblemReporter,
   type Subject,
+  subjectMetadataKeys,
 } from '#core/rules'
 import {readRule} from './read-rule.ts'
 
@@ -46,7 +46,9 @@ export function readCatalogue(texts: readonly RuleText[], subjects: readonly Sub
   const named = new Map(subjects.map((subject) => [subject.name, subject]))
   checkSubjects(subjects, problems)
   const paths = texts.map(({path}) => path).sort()
-  const rules = paths.filter((path) => !path.endsWith(casesEnding)).map((path) => parseRuleAtPath(path, files, named, problems))
+  const rules = paths
+    .filter((path) => !path.endsWith(casesEnding))
+    .map((path) => parseRuleAtPath(path, files, named, problems))
   for (const path of paths) {
     if (!path.endsWith(casesEnding) || paths.includes(`${path.slice(0, -casesEnding.length)}.json`)) continue
     createProblemReporter(path, problems)('', 'casesWithoutRule')

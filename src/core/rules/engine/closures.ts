@@ -2,22 +2,22 @@
 // applicable, so that the slower json-rules-engine evaluates only the rest.
 
 import {
-  type TermArgument,
-  type TermArgumentValues,
-  type RuleCondition,
-  listVersionConditions,
-  type Facts,
-  isParameter,
-  isReference,
-  type RuleComparison,
-  listRuleComparisons,
-  type Operand,
-  type RuleParameters,
   type EvaluationReason,
   type FactReference,
-  type RuleTerm,
+  type Facts,
   type FactValue,
+  isParameter,
+  isReference,
+  listRuleComparisons,
+  listVersionConditions,
+  type Operand,
+  type RuleComparison,
+  type RuleCondition,
+  type RuleParameters,
+  type RuleTerm,
   type RuleVersion,
+  type TermArgument,
+  type TermArgumentValues,
 } from '#core/rules'
 import type {Calendar, Day} from '#thai'
 import {buildComparator} from './operators.ts'
@@ -36,7 +36,9 @@ export type ConditionEvaluator = {
 }
 
 /** The compiled conditions of a rule version. `value` resolves a reference to a fact or term. */
-export type CompiledConditions = ConditionEvaluator & {value(reference: FactReference, context: EvaluationContext): FactValue}
+export type CompiledConditions = ConditionEvaluator & {
+  value(reference: FactReference, context: EvaluationContext): FactValue
+}
 
 type Resolver<T> = (context: EvaluationContext) => T
 type Terms = Readonly<Record<string, RuleTerm>>
@@ -89,7 +91,11 @@ function compileCondition(condition: RuleCondition, terms: Terms): Resolver<bool
  * Compiles an `all` or `any` group. One false condition decides `all`, and one true condition decides `any`. Otherwise
  * an unknown condition makes the result unknown.
  */
-function compileGroup(conditions: readonly RuleCondition[], terms: Terms, decisive: boolean): Resolver<boolean | undefined> {
+function compileGroup(
+  conditions: readonly RuleCondition[],
+  terms: Terms,
+  decisive: boolean,
+): Resolver<boolean | undefined> {
   const asks = conditions.map((condition) => compileCondition(condition, terms))
   return (context) => {
     let open = false
@@ -128,7 +134,11 @@ function compileReference({fact, params}: FactReference, terms: Terms): Resolver
   return term ? compileTerm(term, params ?? {}, terms) : (context) => context.facts[fact]
 }
 
-function compileTerm(term: RuleTerm, params: Readonly<Record<string, TermArgument>>, terms: Terms): Resolver<FactValue> {
+function compileTerm(
+  term: RuleTerm,
+  params: Readonly<Record<string, TermArgument>>,
+  terms: Terms,
+): Resolver<FactValue> {
   const args = Object.entries(params).map(([name, argument]) => ({
     name,
     ask: compileArgument(term, name, argument, terms),
@@ -152,7 +162,8 @@ function compileArgument(
   argument: TermArgument,
   terms: Terms,
 ): Resolver<TermArgumentValues[string] | undefined> {
-  if (typeof argument !== 'string' && !Array.isArray(argument)) return compileReference(argument as FactReference, terms)
+  if (typeof argument !== 'string' && !Array.isArray(argument))
+    return compileReference(argument as FactReference, terms)
   if (typeof argument !== 'string')
     return combineResolvers((argument as string[]).map((fact) => compileReference({fact}, terms)))
   if (term.params[name]?.from === 'parameter') return (context) => context.parameters[argument]

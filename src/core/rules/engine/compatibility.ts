@@ -2,16 +2,16 @@
 import {
   CatalogueError,
   type CatalogueProblem,
+  createProblemReporter,
   isUnconfirmedCertainty,
   type Rule,
   type RuleFile,
-  createProblemReporter,
   type Subject,
 } from '#core/rules'
 import type {Catalogue} from './catalogue.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {isObject} from './read-reference.ts'
-import {parseVersionLogic, buildRuleVersion} from './read-version.ts'
+import {buildRuleVersion, parseVersionLogic} from './read-version.ts'
 import {type FormerFacts, formerFacts, supersededConditions} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]

@@ -2,19 +2,19 @@
 // answer is unknown.
 import {Engine, type TopLevelCondition, type TopLevelConditionResult} from 'json-rules-engine'
 import {
-  type RuleCondition,
-  listVersionConditions,
-  isParameter,
-  isReference,
-  type RecordedFactValue,
-  listRuleComparisons,
-  type Operand,
   type EvaluationReason,
   type FactReference,
   type FactValue,
+  isParameter,
+  isReference,
+  listRuleComparisons,
+  listVersionConditions,
+  type Operand,
+  type RecordedFactValue,
+  type RuleCondition,
   type RuleVersion,
 } from '#core/rules'
-import {type EvaluationContext, getCompiledConditions, type ConditionEvaluator} from './closures.ts'
+import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} from './closures.ts'
 import {buildComparator, ruleOperators} from './operators.ts'
 
 /**
@@ -22,7 +22,12 @@ import {buildComparator, ruleOperators} from './operators.ts'
  * that run met an unknown.
  */
 type TwoValuedEngine = {engine: Engine; around: EvaluationContext | null; metUnknown: boolean}
-type EnginePair = {conditions: RuleCondition[]; asFalse: TwoValuedEngine; asTrue: TwoValuedEngine; last: Promise<unknown>}
+type EnginePair = {
+  conditions: RuleCondition[]
+  asFalse: TwoValuedEngine
+  asTrue: TwoValuedEngine
+  last: Promise<unknown>
+}
 type Answer = {holds: boolean; leaves: LeafResult[]}
 type LeafResult = {factResult?: unknown; valueResult?: unknown; result?: boolean}
 
@@ -116,7 +121,9 @@ async function runBoth(pair: EnginePair, context: EvaluationContext): Promise<Co
     reasons(condition) {
       const lows = low[placeOf(condition)]!.leaves
       const highs = high[placeOf(condition)]!.leaves
-      return listRuleComparisons(condition).map(({fact, operator}, index) => buildReason(fact, operator, lows[index]!, highs[index]!))
+      return listRuleComparisons(condition).map(({fact, operator}, index) =>
+        buildReason(fact, operator, lows[index]!, highs[index]!),
+      )
     },
   }
 }

@@ -1,14 +1,21 @@
 // Evaluates many subjects against all rules for their type, without blocking the event loop.
 import {setImmediate} from 'node:timers/promises'
-import type {Evaluation, Facts, EvaluationReason, Rule, Subject} from '#core/rules'
+import type {Evaluation, EvaluationReason, Facts, Rule, Subject} from '#core/rules'
 import {invalid, type Problem} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {getCompiledConditions} from './closures.ts'
 import {evaluateByEngine} from './evaluate.ts'
-import {decideVerdict, nothingMissing, collectVerdictReasons, type RuleVerdict} from './judge.ts'
-import {type PeriodCandidate, findPeriodsInForce, type OfficeParameter, type RulePeriod, listRulePeriods, type SubjectSituation} from './periods.ts'
-import {validateAsOfDate, parseSubjectFacts} from './read-facts.ts'
+import {collectVerdictReasons, decideVerdict, nothingMissing, type RuleVerdict} from './judge.ts'
+import {
+  findPeriodsInForce,
+  listRulePeriods,
+  type OfficeParameter,
+  type PeriodCandidate,
+  type RulePeriod,
+  type SubjectSituation,
+} from './periods.ts'
+import {parseSubjectFacts, validateAsOfDate} from './read-facts.ts'
 
 export type SubjectFacts = {id: string; facts: unknown}
 
@@ -65,7 +72,11 @@ export async function evaluateSubjects(
   return checked
 }
 
-function selectRules(catalogue: Catalogue, subject: Subject, {rules, officeParameters = []}: BulkEvaluationOptions): RuleWithPeriods[] {
+function selectRules(
+  catalogue: Catalogue,
+  subject: Subject,
+  {rules, officeParameters = []}: BulkEvaluationOptions,
+): RuleWithPeriods[] {
   return [...catalogue.rules.values()]
     .filter((rule) => rule.subject === subject && (rules?.includes(rule.id) ?? true))
     .map((rule) => ({rule, periods: listRulePeriods(rule, officeParameters)}))
@@ -89,7 +100,12 @@ async function evaluateSubject(
  * Evaluates a rule with its compiled conditions. Returns the result if it is 'met' or 'not-applicable', and otherwise
  * null.
  */
-function tryFastEvaluation(id: string, rule: Rule, periods: RulePeriod[], situation: SubjectSituation): SubjectEvaluation | null {
+function tryFastEvaluation(
+  id: string,
+  rule: Rule,
+  periods: RulePeriod[],
+  situation: SubjectSituation,
+): SubjectEvaluation | null {
   const candidates = findPeriodsInForce(periods, situation)
   const [candidate] = candidates
   if (!candidate || candidates.length > 1) return null

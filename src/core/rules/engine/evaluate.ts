@@ -4,10 +4,17 @@ import {type Evaluation, findClosestName, type Outcome, type Rule} from '#core/r
 import {invalid, type Message, Refusal} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
-import {getCompiledConditions, type ConditionEvaluator} from './closures.ts'
-import {mergeVersionEvaluations, buildEvaluation, decideVerdict, evaluationWithoutVersion} from './judge.ts'
-import {type PeriodCandidate, findPeriodsInForce, type OfficeParameter, type RulePeriod, listRulePeriods, type SubjectSituation} from './periods.ts'
-import {validateAsOfDate, parseSubjectFacts} from './read-facts.ts'
+import {type ConditionEvaluator, getCompiledConditions} from './closures.ts'
+import {buildEvaluation, decideVerdict, evaluationWithoutVersion, mergeVersionEvaluations} from './judge.ts'
+import {
+  findPeriodsInForce,
+  listRulePeriods,
+  type OfficeParameter,
+  type PeriodCandidate,
+  type RulePeriod,
+  type SubjectSituation,
+} from './periods.ts'
+import {parseSubjectFacts, validateAsOfDate} from './read-facts.ts'
 
 export type EvaluationRequest = {
   asOf: Day
@@ -21,7 +28,11 @@ export type EvaluationRequest = {
  * Evaluates a subject's facts against a rule.
  * @throws Refusal for an unknown rule, or for invalid facts with all problems listed
  */
-export async function evaluateRule(catalogue: Catalogue, ruleId: string, request: EvaluationRequest): Promise<Evaluation> {
+export async function evaluateRule(
+  catalogue: Catalogue,
+  ruleId: string,
+  request: EvaluationRequest,
+): Promise<Evaluation> {
   const rule = requireCatalogueRule(catalogue, ruleId)
   const {asOf, calendar, officeParameters = []} = request
   const wrongDay = validateAsOfDate(asOf)
@@ -66,7 +77,11 @@ export const evaluateByEngine = async (
  * Evaluates a rule with its compiled conditions. This is faster than `evaluateByEngine`, and a test checks that both
  * give the same result.
  */
-export function evaluateByClosures(rule: Rule, periods: readonly RulePeriod[], situation: SubjectSituation): Evaluation {
+export function evaluateByClosures(
+  rule: Rule,
+  periods: readonly RulePeriod[],
+  situation: SubjectSituation,
+): Evaluation {
   const candidates = findPeriodsInForce(periods, situation)
   return combineCandidateResults(
     rule,
@@ -78,11 +93,18 @@ export function evaluateByClosures(rule: Rule, periods: readonly RulePeriod[], s
 /** Returns only a rule's outcome. It skips the reasons, which take longer to collect than the outcome itself. */
 export function outcomeByClosures(rule: Rule, periods: readonly RulePeriod[], situation: SubjectSituation): Outcome {
   const [only, other] = findPeriodsInForce(periods, situation)
-  return (only && !other ? decideVerdict(only, getCompiledConditions(only.period.version)) : evaluateByClosures(rule, periods, situation))
-    .outcome
+  return (
+    only && !other
+      ? decideVerdict(only, getCompiledConditions(only.period.version))
+      : evaluateByClosures(rule, periods, situation)
+  ).outcome
 }
 
-function combineCandidateResults(rule: Rule, candidates: readonly PeriodCandidate[], trials: readonly ConditionEvaluator[]): Evaluation {
+function combineCandidateResults(
+  rule: Rule,
+  candidates: readonly PeriodCandidate[],
+  trials: readonly ConditionEvaluator[],
+): Evaluation {
   if (candidates.length === 0) return evaluationWithoutVersion(rule)
   const evaluations = candidates.map((candidate, place) => buildEvaluation(rule, candidate, trials[place]!))
   return evaluations.length === 1 ? evaluations[0]! : mergeVersionEvaluations(candidates, evaluations, trials)

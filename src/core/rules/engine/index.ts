@@ -9,14 +9,21 @@ export {evaluateSubjects, type SubjectEvaluation} from './evaluate-many.ts'
 export {computeJsonFingerprint} from './fingerprint.ts'
 export {nothingMissing} from './judge.ts'
 export {isPracticeDeparture, outcomeName, unconfirmedNumbers} from './missed.ts'
-export {resolveStepDate, findPeriodsInForce, type OfficeParameter, type RulePeriod, listRulePeriods, type SubjectSituation} from './periods.ts'
+export {
+  findPeriodsInForce,
+  listRulePeriods,
+  type OfficeParameter,
+  type RulePeriod,
+  resolveStepDate,
+  type SubjectSituation,
+} from './periods.ts'
 export {parseSubjectFacts} from './read-facts.ts'
 export {equivalentEditions, formerNumbers} from './released-rules.ts'
 export {
+  type CompletedEvaluation,
   evalRule,
   evalRules,
   listRules,
-  type CompletedEvaluation,
   type RefusedEvaluation,
   testRules,
 } from './rules-command.ts'

@@ -1,20 +1,20 @@
 // Turns the answers to a version's conditions into the outcome, the deadline and the reasons.
 
 import {
-  type RuleCondition,
   type Evaluation,
-  listReferencedFacts,
+  type EvaluationReason,
   isReference,
-  type RuleComparison,
+  listReferencedFacts,
   listRuleComparisons,
   type MissingRuleData,
   type Outcome,
-  type EvaluationReason,
   type Rule,
+  type RuleComparison,
+  type RuleCondition,
   type RuleVersion,
 } from '#core/rules'
 import {type Calendar, type Day, yearOf} from '#thai'
-import {type EvaluationContext, getCompiledConditions, type ConditionEvaluator} from './closures.ts'
+import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} from './closures.ts'
 import {type PeriodCandidate, resolveStepDate} from './periods.ts'
 
 export type RuleVerdict = {outcome: Outcome; dueOn: Day | null; nextOn: Day | null}
@@ -25,7 +25,10 @@ export const nothingMissing: MissingRuleData = {facts: [], holidayYears: []}
  * The outcome of one version. When `applies` is false, unknowns do not matter. A duty that is not fulfilled is due
  * until the end of its deadline, unless `tooLateWhen` says that it can no longer be fulfilled.
  */
-export function decideVerdict({period: {version}, around}: PeriodCandidate, evaluator: ConditionEvaluator): RuleVerdict {
+export function decideVerdict(
+  {period: {version}, around}: PeriodCandidate,
+  evaluator: ConditionEvaluator,
+): RuleVerdict {
   const applies = version.applies ? evaluator.holds(version.applies, around) : true
   if (applies === false) return {outcome: 'not-applicable', dueOn: null, nextOn: null}
   const due = resolveStepDate(version.dueOn, version, evaluator, around)
@@ -67,11 +70,18 @@ export function buildEvaluation(rule: Rule, candidate: PeriodCandidate, evaluato
   }
 }
 
-export const collectVerdictReasons = ({period: {version}, around}: PeriodCandidate, evaluator: ConditionEvaluator): EvaluationReason[] =>
+export const collectVerdictReasons = (
+  {period: {version}, around}: PeriodCandidate,
+  evaluator: ConditionEvaluator,
+): EvaluationReason[] =>
   decisiveConditions(version, evaluator, around).flatMap((condition) => evaluator.reasons(condition, around))
 
 /** Lists the conditions that the outcome depends on. Conditions after the one that decides the outcome are left out. */
-function decisiveConditions(version: RuleVersion, evaluator: ConditionEvaluator, context: EvaluationContext): RuleCondition[] {
+function decisiveConditions(
+  version: RuleVersion,
+  evaluator: ConditionEvaluator,
+  context: EvaluationContext,
+): RuleCondition[] {
   const first = version.applies ? [version.applies] : []
   if (version.applies && evaluator.holds(version.applies, context) === false) return first
   const unfulfilled = evaluator.holds(version.requires, context) === false
@@ -80,7 +90,11 @@ function decisiveConditions(version: RuleVersion, evaluator: ConditionEvaluator,
 }
 
 /** What has to be recorded before the rule can be decided. */
-function findMissingData(version: RuleVersion, evaluator: ConditionEvaluator, context: EvaluationContext): MissingRuleData {
+function findMissingData(
+  version: RuleVersion,
+  evaluator: ConditionEvaluator,
+  context: EvaluationContext,
+): MissingRuleData {
   const leaves = listUndecidedComparisons(version, evaluator, context)
   const days = version.dueOn.map((step) => step.day)
   const years = new Set<number>()
@@ -88,10 +102,17 @@ function findMissingData(version: RuleVersion, evaluator: ConditionEvaluator, co
   for (const reference of [...leaves, ...leaves.map((leaf) => leaf.value).filter(isReference), ...days])
     getCompiledConditions(version).value(reference, watching)
   const facts = [...leaves, ...days].flatMap((reference) => listReferencedFacts(reference, version.terms))
-  return {facts: filterUnrecordedFacts([...facts, ...(version.onDay ? [version.onDay] : [])], context), holidayYears: [...years].sort()}
+  return {
+    facts: filterUnrecordedFacts([...facts, ...(version.onDay ? [version.onDay] : [])], context),
+    holidayYears: [...years].sort(),
+  }
 }
 
-function listUndecidedComparisons(version: RuleVersion, evaluator: ConditionEvaluator, context: EvaluationContext): RuleComparison[] {
+function listUndecidedComparisons(
+  version: RuleVersion,
+  evaluator: ConditionEvaluator,
+  context: EvaluationContext,
+): RuleComparison[] {
   return decisiveConditions(version, evaluator, context).flatMap((condition) => {
     const reasons = evaluator.reasons(condition, context)
     return listRuleComparisons(condition).filter((_, place) => reasons[place]?.holds === null)
@@ -122,7 +143,9 @@ export function mergeVersionEvaluations(
 ): Evaluation {
   const first = evaluations[0]!
   if (evaluations.every((one) => one.outcome === first.outcome)) return first
-  const missing = candidates.map(({period, around}, place) => findMissingData(period.version, evaluators[place]!, around))
+  const missing = candidates.map(({period, around}, place) =>
+    findMissingData(period.version, evaluators[place]!, around),
+  )
   const facts = [...new Set(missing.flatMap((one) => one.facts))]
   const holidayYears = [...new Set(missing.flatMap((one) => one.holidayYears))]
   return {...first, outcome: 'undecided', dueOn: null, nextOn: null, missing: {facts, holidayYears}}

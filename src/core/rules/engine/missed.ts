@@ -1,14 +1,14 @@
 // Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
 import {
   type Evaluation,
-  selectRuleSentence,
   evaluateConditionWith,
   isUnconfirmedCertainty,
-  type RuleComparison,
   listRuleComparisons,
   type Outcome,
   type Rule,
+  type RuleComparison,
   type RuleVersion,
+  selectRuleSentence,
 } from '#core/rules'
 
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'reasons'>
@@ -34,14 +34,19 @@ export const unconfirmedNumbers = ({citation}: Rule, {parameters}: RuleVersion):
   Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
 
 /** Whether the breach would disappear if the unconfirmed parameters named in `own` were not binding. */
-function failsOnlyByParameters(own: string[], {applies, requires, dueOn, parameters}: RuleVersion, {reasons}: Breach): boolean {
+function failsOnlyByParameters(
+  own: string[],
+  {applies, requires, dueOn, parameters}: RuleVersion,
+  {reasons}: Breach,
+): boolean {
   const numbersIn = (part: object) =>
     Object.keys(parameters).filter((name) => JSON.stringify(part).includes(`:"${name}"`))
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
   const leaves = [applies ?? [], requires].flat().flatMap(listRuleComparisons)
   const passes = (leaf: RuleComparison) => reasons[leaves.indexOf(leaf)]?.holds !== false
   // A comparison without its own time limit is late only because of the rule's deadline.
-  const mayWait = (leaf: RuleComparison) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
+  const mayWait = (leaf: RuleComparison) =>
+    usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
   if (applies && !evaluateConditionWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
   return evaluateConditionWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }

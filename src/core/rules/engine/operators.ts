@@ -1,7 +1,7 @@
 // The comparison operators of rule conditions. They replace the built-in operators of json-rules-engine, which do not
 // check types.
 
-import type {FactType, RecordedFactValue, FactValue} from '#core/rules'
+import type {FactType, FactValue, RecordedFactValue} from '#core/rules'
 import {type Day, isNationalId} from '#thai'
 
 /**
@@ -53,7 +53,11 @@ export const ruleOperators: Readonly<Record<string, RuleOperator>> = {
   lessThanInclusive: numberOperator((actual, expected) => actual <= expected),
   greaterThan: numberOperator((actual, expected) => actual > expected),
   greaterThanInclusive: numberOperator((actual, expected) => actual >= expected),
-  oneOf: {on: ['text'], against: () => 'list', test: (actual, expected) => asStringList(expected).includes(actual as string)},
+  oneOf: {
+    on: ['text'],
+    against: () => 'list',
+    test: (actual, expected) => asStringList(expected).includes(actual as string),
+  },
   noneOf: {
     on: ['text'],
     against: () => 'list',

@@ -1,8 +1,8 @@
 // Finds which version of a rule, and which office-defined parameter values, apply to a subject.
 
-import type {RuleParameters, Rule, RuleDateStep, RuleVersion} from '#core/rules'
+import type {Rule, RuleDateStep, RuleParameters, RuleVersion} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {type EvaluationContext, getCompiledConditions, type ConditionEvaluator} from './closures.ts'
+import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} from './closures.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
 
 /**
@@ -20,7 +20,13 @@ export type OfficeParameter = {
 }
 
 /** A period during which one rule version and one set of parameter values apply. */
-export type RulePeriod = {version: RuleVersion; from: Day; to: Day | null; parameters: RuleParameters; fingerprint: string}
+export type RulePeriod = {
+  version: RuleVersion
+  from: Day
+  to: Day | null
+  parameters: RuleParameters
+  fingerprint: string
+}
 export type PeriodCandidate = {period: RulePeriod; around: EvaluationContext}
 /** The check date, calendar and facts of an evaluation, before a rule version and its parameters are chosen. */
 export type SubjectSituation = Omit<EvaluationContext, 'parameters'>
@@ -58,7 +64,13 @@ function splitIntoPeriods(version: RuleVersion, own: OfficeParameter[]): RulePer
 function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: OfficeParameter[]): RulePeriod {
   if (set.length === 0) return {version, from, to, parameters: version.parameters, fingerprint: version.fingerprint}
   const parameters = {...version.parameters, ...Object.fromEntries(set.map(({name, value}) => [name, value]))}
-  return {version, from, to, parameters, fingerprint: computeJsonFingerprint({version: version.fingerprint, parameters})}
+  return {
+    version,
+    from,
+    to,
+    parameters,
+    fingerprint: computeJsonFingerprint({version: version.fingerprint, parameters}),
+  }
 }
 
 /**
@@ -66,14 +78,18 @@ function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: Offic
  * none, the deadline is used, or else the check date. If the date is not recorded, any period might apply, so all are
  * returned once the first has begun.
  */
-export function findPeriodsInForce(periods: readonly RulePeriod[], situation: SubjectSituation): readonly PeriodCandidate[] {
+export function findPeriodsInForce(
+  periods: readonly RulePeriod[],
+  situation: SubjectSituation,
+): readonly PeriodCandidate[] {
   const [only] = periods
   if (only && periods.length === 1) return keepIfInForce(buildCandidate(only, situation))
   const candidates = periods.map((one) => buildCandidate(one, situation))
   const days = candidates.map(findGoverningDate)
   if (days.includes(undefined)) return candidates.some(hasBegun) ? candidates : []
   const found =
-    candidates.find(({period}, place) => contains(period, days[place]!)) ?? findVersionBeforeGap(candidates, days as Day[])
+    candidates.find(({period}, place) => contains(period, days[place]!)) ??
+    findVersionBeforeGap(candidates, days as Day[])
   return found ? [found] : []
 }
 
@@ -119,7 +135,12 @@ const findVersionBeforeGap = (candidates: PeriodCandidate[], days: Day[]): Perio
  * Calculates the date of the first step whose `when` is true. Returns null if no step applies, and undefined if the
  * date depends on a fact that is not recorded.
  */
-export function resolveStepDate(steps: readonly RuleDateStep[], version: RuleVersion, trial: ConditionEvaluator, around: EvaluationContext): Day | null | undefined {
+export function resolveStepDate(
+  steps: readonly RuleDateStep[],
+  version: RuleVersion,
+  trial: ConditionEvaluator,
+  around: EvaluationContext,
+): Day | null | undefined {
   for (const {when, day} of steps) {
     const applies = when ? trial.holds(when, around) : true
     if (applies === undefined) return undefined

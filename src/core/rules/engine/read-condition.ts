@@ -2,19 +2,28 @@
 // `all`, which would be true, or `notEqual` on a missing fact.
 
 import {
-  type RuleCondition,
   type Fact,
+  type FactReference,
   type FactType,
   findFactDeclaration,
-  type RuleComparison,
   isNullableFact,
-  type Operand,
-  type FactReference,
   listAllowedFactValues,
+  type Operand,
+  type RuleComparison,
+  type RuleCondition,
 } from '#core/rules'
 import {isDay} from '#thai'
 import {type RuleOperator, ruleOperators} from './operators.ts'
-import {reportAndReturnNull, isCompatibleFactType, isObject, readParameter, readReference, reportAndReturnFalse, type RuleParseScope, reportUnknownName} from './read-reference.ts'
+import {
+  isCompatibleFactType,
+  isObject,
+  type RuleParseScope,
+  readParameter,
+  readReference,
+  reportAndReturnFalse,
+  reportAndReturnNull,
+  reportUnknownName,
+} from './read-reference.ts'
 
 type NonNullFacts = ReadonlySet<string>
 
@@ -29,7 +38,12 @@ export function parseRootCondition(node: unknown, property: string, scope: RuleP
   return readCondition(node, property, scope, noFacts)
 }
 
-function readCondition(node: unknown, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts): RuleCondition | null {
+function readCondition(
+  node: unknown,
+  property: string,
+  scope: RuleParseScope,
+  nonNullFacts: NonNullFacts,
+): RuleCondition | null {
   if (!isObject(node)) return reportAndReturnNull(scope, property, 'notCondition')
   if ('not' in node) return reportAndReturnNull(scope, `${property}.not`, 'not')
   if ('all' in node) return readGroup('all', node, property, scope, nonNullFacts)
@@ -37,7 +51,13 @@ function readCondition(node: unknown, property: string, scope: RuleParseScope, n
   return readLeaf(node, property, scope, nonNullFacts)
 }
 
-function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts) {
+function readGroup(
+  kind: 'all' | 'any',
+  node: Record<string, unknown>,
+  property: string,
+  scope: RuleParseScope,
+  nonNullFacts: NonNullFacts,
+) {
   const place = `${property}.${kind}`
   const children = node[kind]
   if (!checkAllowedKeys(node, [kind], property, scope)) return null
@@ -54,7 +74,12 @@ function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property:
 const declaredKnown = (node: unknown): string[] =>
   isObject(node) && node.operator === 'known' && node.value === true && typeof node.fact === 'string' ? [node.fact] : []
 
-function readLeaf(node: Record<string, unknown>, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts): RuleComparison | null {
+function readLeaf(
+  node: Record<string, unknown>,
+  property: string,
+  scope: RuleParseScope,
+  nonNullFacts: NonNullFacts,
+): RuleComparison | null {
   if (!checkAllowedKeys(node, ['fact', 'params', 'operator', 'value'], property, scope)) return null
   const left = readReference(node, property, scope)
   const name = node.operator
@@ -82,9 +107,11 @@ function operatorFits(
   const place = `${property}.operator`
   if (!operator.on.includes(type))
     return reportAndReturnFalse(scope, place, 'operatorOnType', {operator: name, type, types: operator.on.join(', ')})
-  if (name === 'known' && fact && !isNullableFact(fact)) return reportAndReturnFalse(scope, place, 'alwaysKnown', {fact: left.fact})
+  if (name === 'known' && fact && !isNullableFact(fact))
+    return reportAndReturnFalse(scope, place, 'alwaysKnown', {fact: left.fact})
   const unsure = fact ? isNullableFact(fact) && !nonNullFacts.has(left.fact) : true
-  if (operator.denies && unsure) return reportAndReturnFalse(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
+  if (operator.denies && unsure)
+    return reportAndReturnFalse(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
   return true
 }
 
@@ -147,7 +174,12 @@ function findDisallowedValue(fact: Fact | undefined, written: unknown): string |
   return texts.find((text) => !values.includes(text)) ?? null
 }
 
-function checkAllowedKeys(node: Record<string, unknown>, known: string[], property: string, scope: RuleParseScope): boolean {
+function checkAllowedKeys(
+  node: Record<string, unknown>,
+  known: string[],
+  property: string,
+  scope: RuleParseScope,
+): boolean {
   const strange = Object.keys(node).filter((key) => !known.includes(key))
   for (const key of strange) {
     const place = property ? `${property}.${key}` : key

@@ -1,7 +1,16 @@
 // Validates the facts supplied for a subject. Invalid facts are reported by name, and events after the check date count
 // as not having happened.
 
-import {subjectMetadataKeys, type Fact, type Facts, isNullableFact, findClosestName, type Subject, type FactValue, listAllowedFactValues} from '#core/rules'
+import {
+  type Fact,
+  type Facts,
+  type FactValue,
+  findClosestName,
+  isNullableFact,
+  listAllowedFactValues,
+  type Subject,
+  subjectMetadataKeys,
+} from '#core/rules'
 import type {Problem} from '#lib'
 import {bangkokDay, type Day, isDay, isInstant} from '#thai'
 import {isObject} from './read-reference.ts'

@@ -1,14 +1,14 @@
 // Reads what a condition or deadline refers to: a fact, the day of the check, or a term with its arguments.
 
 import {
-  type TermArgument,
-  type FactType,
-  findFactDeclaration,
-  findClosestName,
   type FactReference,
+  type FactType,
+  findClosestName,
+  findFactDeclaration,
   type ReportCatalogueProblem,
-  type Subject,
   type RuleTerm,
+  type Subject,
+  type TermArgument,
   type TermParam,
 } from '#core/rules'
 import {isDay} from '#thai'
@@ -43,7 +43,11 @@ export function typeOfParameter(value: unknown): FactType {
 }
 
 /** Parses `{fact}` or `{fact, params}`. Reports the problem and returns null if the reference is invalid. */
-export function readReference(node: Record<string, unknown>, property: string, scope: RuleParseScope): WithFactType<FactReference> | null {
+export function readReference(
+  node: Record<string, unknown>,
+  property: string,
+  scope: RuleParseScope,
+): WithFactType<FactReference> | null {
   const name = node.fact
   if (typeof name !== 'string') return reportAndReturnNull(scope, `${property}.fact`, 'missing')
   const term = Object.hasOwn(scope.terms, name) ? scope.terms[name] : undefined
@@ -54,7 +58,13 @@ export function readReference(node: Record<string, unknown>, property: string, s
   return {it: {fact: name}, type: fact.type}
 }
 
-function readTerm(name: string, term: RuleTerm, params: unknown, property: string, scope: RuleParseScope): WithFactType<FactReference> | null {
+function readTerm(
+  name: string,
+  term: RuleTerm,
+  params: unknown,
+  property: string,
+  scope: RuleParseScope,
+): WithFactType<FactReference> | null {
   if (!isObject(params))
     return reportAndReturnNull(scope, `${property}.params`, 'paramsMissing', {term: name, names: paramNames(term)})
   const read: Record<string, TermArgument> = {}
@@ -76,11 +86,19 @@ function readTerm(name: string, term: RuleTerm, params: unknown, property: strin
     sound = reportAndReturnFalse(scope, `${property}.params.${param}`, 'missing')
   }
   if (term.exactlyOne && term.exactlyOne.filter((param) => param in params).length !== 1)
-    return reportAndReturnNull(scope, `${property}.params`, 'exactlyOne', {term: name, names: term.exactlyOne.join(', ')})
+    return reportAndReturnNull(scope, `${property}.params`, 'exactlyOne', {
+      term: name,
+      names: term.exactlyOne.join(', '),
+    })
   return sound ? {it: {fact: name, params: read}, type: term.gives} : null
 }
 
-function readArgument(declared: TermParam, written: unknown, property: string, scope: RuleParseScope): TermArgument | null {
+function readArgument(
+  declared: TermParam,
+  written: unknown,
+  property: string,
+  scope: RuleParseScope,
+): TermArgument | null {
   if (declared.from === 'parameter') return readParameter(written, declared.type, property, scope)
   if (declared.from === 'fact') return readFactArgument(declared, written, property, scope)
   if (!Array.isArray(written) || written.length === 0) return reportAndReturnNull(scope, property, 'listOfFacts')
@@ -107,17 +125,27 @@ function readFactArgument(
  * Checks that `written` names a parameter of the rule version with a suitable type. Returns the name, or null after
  * reporting the problem.
  */
-export function readParameter(written: unknown, wanted: FactType, property: string, scope: RuleParseScope): string | null {
+export function readParameter(
+  written: unknown,
+  wanted: FactType,
+  property: string,
+  scope: RuleParseScope,
+): string | null {
   if (typeof written !== 'string') return reportAndReturnNull(scope, property, 'nameOfParameter')
   const input = scope.parameters.get(written)
-  if (!input) return reportUnknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
+  if (!input)
+    return reportUnknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
   scope.used.add(written)
   if (!isCompatibleFactType(wanted, input) || (wanted === 'int' && input === 'number'))
     return reportAndReturnNull(scope, property, 'wrongType', {wanted, given: input})
   return written
 }
 
-const listNamesInScope = (scope: RuleParseScope): string[] => [...Object.keys(scope.subject.facts), 'asOf', ...Object.keys(scope.terms)]
+const listNamesInScope = (scope: RuleParseScope): string[] => [
+  ...Object.keys(scope.subject.facts),
+  'asOf',
+  ...Object.keys(scope.terms),
+]
 
 const paramNames = (term: RuleTerm): string => Object.keys(term.params).join(', ')
 
@@ -132,13 +160,24 @@ export function reportAndReturnNull<T>(
   return null
 }
 
-export function reportAndReturnFalse(scope: RuleParseScope, property: string, key: string, values?: Record<string, string | number>): false {
+export function reportAndReturnFalse(
+  scope: RuleParseScope,
+  property: string,
+  key: string,
+  values?: Record<string, string | number>,
+): false {
   scope.report(property, key, values)
   return false
 }
 
 /** Reports an unknown name. The message suggests a similar name, or else lists all valid names. */
-export function reportUnknownName(name: string, property: string, key: string, names: string[], report: ReportCatalogueProblem): null {
+export function reportUnknownName(
+  name: string,
+  property: string,
+  key: string,
+  names: string[],
+  report: ReportCatalogueProblem,
+): null {
   const meant = findClosestName(name, names)
   if (meant) report(property, `${key}Near`, {name, meant})
   else report(property, key, {name, names: names.join(', ') || '-'})

@@ -1,21 +1,21 @@
 // Reads one rule file with its cases, and reports everything that is wrong with both.
 
 import {
-  ruleAuthorities,
   casesSchema,
-  listVersionConditions,
   listRuleComparisons,
+  listVersionConditions,
   type ReportCatalogueProblem,
   type Rule,
   type RuleFile,
+  type RuleVersion,
+  reportSchemaIssues,
+  ruleAuthorities,
   ruleSchema,
   type Subject,
-  reportSchemaIssues,
-  type RuleVersion,
 } from '#core/rules'
 import {addDays} from '#thai'
 import {isObject, reportUnknownName} from './read-reference.ts'
-import {type RuleVersionLogic, parseVersionLogic, buildRuleVersion} from './read-version.ts'
+import {buildRuleVersion, parseVersionLogic, type RuleVersionLogic} from './read-version.ts'
 import {validateSentenceTemplates} from './sentence-problems.ts'
 
 export type RuleSource = {place: string; rule: unknown; cases: unknown}
@@ -49,13 +49,21 @@ export function readRule(
   return rule
 }
 
-function resolveSubject(raw: unknown, subjects: ReadonlyMap<string, Subject>, report: ReportCatalogueProblem): Subject | null {
+function resolveSubject(
+  raw: unknown,
+  subjects: ReadonlyMap<string, Subject>,
+  report: ReportCatalogueProblem,
+): Subject | null {
   const name = isObject(raw) ? raw.subject : undefined
   if (typeof name !== 'string') return null
   return subjects.get(name) ?? reportUnknownName(name, 'subject', 'unknownSubject', [...subjects.keys()], report)
 }
 
-function parseAllVersionLogic(raw: unknown, subject: Subject, report: ReportCatalogueProblem): (RuleVersionLogic | null)[] {
+function parseAllVersionLogic(
+  raw: unknown,
+  subject: Subject,
+  report: ReportCatalogueProblem,
+): (RuleVersionLogic | null)[] {
   const versions = isObject(raw) && Array.isArray(raw.versions) ? raw.versions : []
   return versions.map((version, index) =>
     isObject(version) ? parseVersionLogic(version, `versions[${index}]`, subject, report) : null,

@@ -1,26 +1,26 @@
 // Reads one dated version of a rule: its parameters, its conditions and its deadlines.
 import {
-  type TermArgument,
   builtInTerms,
-  type RuleCondition,
   findFactDeclaration,
-  type RuleParameters,
   type ReportCatalogueProblem,
-  type RuleFile,
+  type RuleCondition,
   type RuleDateStep,
-  type Subject,
+  type RuleFile,
+  type RuleParameters,
   type RuleVersion,
+  type Subject,
+  type TermArgument,
 } from '#core/rules'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {parseRootCondition} from './read-condition.ts'
 import {
-  reportAndReturnNull,
   isObject,
+  type RuleParseScope,
   readParameter,
   readReference,
-  type RuleParseScope,
-  typeOfParameter,
+  reportAndReturnNull,
   reportUnknownName,
+  typeOfParameter,
 } from './read-reference.ts'
 
 const noCondition = Symbol('no condition')
@@ -29,7 +29,10 @@ const noCondition = Symbol('no condition')
  * The parsed conditions and deadlines of a rule version. They can be parsed even if other properties of the file are
  * invalid.
  */
-export type RuleVersionLogic = Pick<RuleVersion, 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'>
+export type RuleVersionLogic = Pick<
+  RuleVersion,
+  'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'
+>
 
 /**
  * Parses the conditions and deadlines of a rule version. Reports the problems under `property` and returns null if they
@@ -46,7 +49,9 @@ export function parseVersionLogic(
   const onDay = raw.onDay === undefined ? null : readOnDay(raw.onDay, `${property}.onDay`, scope)
   const applies = optionalRoot(raw.applies, `${property}.applies`, scope)
   const requires =
-    raw.requires === undefined ? noCondition : (parseRootCondition(raw.requires, `${property}.requires`, scope) ?? noCondition)
+    raw.requires === undefined
+      ? noCondition
+      : (parseRootCondition(raw.requires, `${property}.requires`, scope) ?? noCondition)
   const tooLateWhen = optionalRoot(raw.tooLateWhen, `${property}.tooLateWhen`, scope)
   const dueOn = readSteps(raw.dueOn, `${property}.dueOn`, scope)
   const nextOn = readSteps(raw.nextOn, `${property}.nextOn`, scope)
@@ -72,7 +77,11 @@ function readOnDay(written: unknown, property: string, scope: RuleParseScope): s
   return void scope.report(property, 'wrongType', {wanted: 'date', given: fact.type})
 }
 
-function optionalRoot(written: unknown, property: string, scope: RuleParseScope): RuleCondition | null | typeof noCondition {
+function optionalRoot(
+  written: unknown,
+  property: string,
+  scope: RuleParseScope,
+): RuleCondition | null | typeof noCondition {
   if (written === undefined) return null
   return parseRootCondition(written, property, scope) ?? noCondition
 }
@@ -105,7 +114,11 @@ function readStep(written: unknown, property: string, scope: RuleParseScope): Ru
 }
 
 /** Builds a rule version with its fingerprint. The end date `to` and the note do not affect the fingerprint. */
-export function buildRuleVersion(rule: RuleFile, raw: RuleFile['versions'][number], meaning: RuleVersionLogic): RuleVersion {
+export function buildRuleVersion(
+  rule: RuleFile,
+  raw: RuleFile['versions'][number],
+  meaning: RuleVersionLogic,
+): RuleVersion {
   const {to, note, ...meant} = raw
   const {from, settings} = raw
   const parameters: RuleParameters = raw.parameters

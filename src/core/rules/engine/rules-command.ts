@@ -104,7 +104,11 @@ async function evaluateEntry(
       calendar: shippedCalendar(),
     })
     const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
-    return {...evaluation, ...(isPracticeDeparture(applicable, evaluation) && {missed: true}), ...(isLate && {late: true})}
+    return {
+      ...evaluation,
+      ...(isPracticeDeparture(applicable, evaluation) && {missed: true}),
+      ...(isLate && {late: true}),
+    }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {rule, error: error.problems.map(({message}) => formatMessage(message)).join(' ')}

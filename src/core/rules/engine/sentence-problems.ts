@@ -3,16 +3,16 @@
 
 import {
   findFactDeclaration,
-  listReferencedFacts,
-  sentencePlaceholderPattern,
   isSameComparison,
-  type RuleComparison,
+  listReferencedFacts,
   listRuleComparisons,
   type Outcome,
   type Rule,
+  type RuleComparison,
   type RuleSentence,
-  type Subject,
   type RuleVersion,
+  type Subject,
+  sentencePlaceholderPattern,
 } from '#core/rules'
 import type {Lang} from '#thai'
 
@@ -42,8 +42,8 @@ const summaryProblems = ({summary, versions}: Rule) =>
   )
 
 const listSentences = (rule: Rule) =>
-  (Object.entries(rule.sentences) as [Template['outcome'], RuleSentence | undefined][]).flatMap(([outcome, sentence]) =>
-    sentence ? [{outcome, sentence, property: `sentences.${outcome}`}] : [],
+  (Object.entries(rule.sentences) as [Template['outcome'], RuleSentence | undefined][]).flatMap(
+    ([outcome, sentence]) => (sentence ? [{outcome, sentence, property: `sentences.${outcome}`}] : []),
   )
 
 const listTemplates = (rule: Rule): Template[] =>

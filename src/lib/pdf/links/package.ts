@@ -5,7 +5,7 @@ import {gunzipSync, gzipSync} from 'node:zlib'
 import {maxInflatedBytes, unzipParts, zipParts} from '../zip-parts.ts'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
 import {LinkedContentError} from './linked-content.ts'
-import {type XmlAttribute, editTags, readXml, type XmlTag} from './xml-tags.ts'
+import {editTags, readXml, type XmlAttribute, type XmlTag} from './xml-tags.ts'
 
 /** Replaces every external address. A hyperlink with this address is still printed like a hyperlink. */
 const blankAddress = 'about:blank'

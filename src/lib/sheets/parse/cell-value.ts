@@ -1,6 +1,6 @@
 // Reads the value of one cell of a workbook from its type, style, value and formula.
 import {type Cell, corruptSheetRefusal, isoToDateCell, plainDigits, serialToDateCell} from '#lib/sheets'
-import {type NumberFormat, applyDigitPattern} from './number-format.ts'
+import {applyDigitPattern, type NumberFormat} from './number-format.ts'
 import {unescapeText} from './shared-strings.ts'
 import type {SheetCellStyles} from './styles.ts'
 import type {TextList} from './text-list.ts'

@@ -1,6 +1,6 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '#lib'
-import {type SheetLimits, type Sheet, textCell, decodeTextChunks} from '#lib/sheets'
+import {decodeTextChunks, type Sheet, type SheetLimits, textCell} from '#lib/sheets'
 import {assertCsvRowLimit} from './count-rows.ts'
 import {findSeparator} from './separator.ts'
 import {SheetBuilder} from './sheet-builder.ts'

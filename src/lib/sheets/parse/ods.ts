@@ -1,10 +1,18 @@
 // Parses an OpenDocument spreadsheet (.ods) while decompressing it.
-import {type Cell, encryptedSheetRefusal, isoToDateCell, type SheetLimits, maxCellCharacters, plainDigits, type Sheet} from '#lib/sheets'
+import {
+  type Cell,
+  encryptedSheetRefusal,
+  isoToDateCell,
+  maxCellCharacters,
+  plainDigits,
+  type Sheet,
+  type SheetLimits,
+} from '#lib/sheets'
 import {internCellText, numberCell} from './cell-value.ts'
 import {parseNumberFormat} from './number-format.ts'
 import {odsStyles} from './ods-styles.ts'
 import {SheetBuilder} from './sheet-builder.ts'
-import {readXmlAttribute, readCountAttribute, scanXml, type XmlSink} from './xml.ts'
+import {readCountAttribute, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 import {openZipParts} from './zip-parts.ts'
 
 const manifest = 'META-INF/manifest.xml'

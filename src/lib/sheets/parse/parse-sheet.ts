@@ -3,12 +3,12 @@ import {Refusal} from '#lib'
 import {
   binaryTooLarge,
   checkFileSize,
-  type SheetLimits,
-  sheetLimits,
-  type Sheet,
-  type SheetFormat,
   detectSheetFormat,
   parseSheetsInWorker,
+  type Sheet,
+  type SheetFormat,
+  type SheetLimits,
+  sheetLimits,
   unreadableBinaryRefusal,
 } from '#lib/sheets'
 import {parseCsvSheets} from './csv.ts'
@@ -35,7 +35,11 @@ const readers: Record<SheetFormat, (bytes: Uint8Array, most: SheetLimits) => She
 async function readBinary(bytes: Uint8Array, most: SheetLimits): Promise<Sheet[]> {
   if (bytes.length > most.binaryBytes) throw binaryTooLarge(most.binaryBytes)
   try {
-    return await parseSheetsInWorker(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
+    return await parseSheetsInWorker(
+      new URL('./binary-workbook.worker.ts', import.meta.url),
+      {bytes, most},
+      most.binaryMs,
+    )
   } catch (error) {
     throw error instanceof Refusal && ['sheet.memory', 'sheet.inflatesTooFar'].includes(error.reason.key)
       ? unreadableBinaryRefusal()

@@ -1,5 +1,5 @@
 // Reads the sheets of an .xlsx workbook in the thread in which it is called.
-import {type SheetLimits, type Sheet, tooManySheets} from '#lib/sheets'
+import {type Sheet, type SheetLimits, tooManySheets} from '#lib/sheets'
 import {assertXlsxRowLimit} from './count-rows.ts'
 import {readSharedStrings} from './shared-strings.ts'
 import {SheetBuilder} from './sheet-builder.ts'

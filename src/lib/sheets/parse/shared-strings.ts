@@ -1,6 +1,6 @@
 // Reads the texts that the cells of a workbook share.
 import {TextList} from './text-list.ts'
-import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
+import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 
 /** Reads `sharedStrings.xml`. Of rich text only the text counts, without phonetic guides. */
 export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {

@@ -1,22 +1,22 @@
 // Builds sheets from the cells of any file format, enforcing the size limits as it goes.
 import {
   type Cell,
+  clearCoveredCells,
   corruptSheetRefusal,
   isBadCell,
   isTextRow,
-  type SheetLimits,
-  maxSheetRowNumber,
-  maxCellCharacters,
   type MergedRange,
+  maxCellCharacters,
+  maxSheetRowNumber,
   type PackedRows,
   packRows,
-  rowsPerPackedBlock,
   type Row,
+  rowsPerPackedBlock,
   type Sheet,
+  type SheetLimits,
   tooManyColumns,
   tooManyRows,
   tooManySheets,
-  clearCoveredCells,
 } from '#lib/sheets'
 
 /**

@@ -1,6 +1,6 @@
 // Reads each cell style of a workbook: its number format, and whether its text is struck through.
 import {builtInFormat, type NumberFormat, parseNumberFormat} from './number-format.ts'
-import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
+import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 
 export type SheetCellStyle = NumberFormat & {struck: boolean}
 
@@ -18,7 +18,10 @@ export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<She
       const place = `${list}/${name}`
       if (name === 'numFmts' || name === 'fonts' || name === 'cellXfs') list = name
       else if (place === 'numFmts/numFmt')
-        codes.set(readNumberAttribute(attributes, 'numFmtId'), parseNumberFormat(readXmlAttribute(attributes, 'formatCode') ?? ''))
+        codes.set(
+          readNumberAttribute(attributes, 'numFmtId'),
+          parseNumberFormat(readXmlAttribute(attributes, 'formatCode') ?? ''),
+        )
       else if (place === 'fonts/font') struckFonts.push(false)
       else if (place === 'fonts/strike')
         struckFonts[struckFonts.length - 1] = isXmlTrue(readXmlAttribute(attributes, 'val') ?? '1')

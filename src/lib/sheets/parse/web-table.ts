@@ -1,6 +1,6 @@
 // Reads the HTML tables that central government systems export with the extension .xls. Every cell is read as text,
 // without guessing its type.
-import {corruptSheetRefusal, decodeText, type SheetLimits, type Sheet, textCell} from '#lib/sheets'
+import {corruptSheetRefusal, decodeText, type Sheet, type SheetLimits, textCell} from '#lib/sheets'
 import {scanHtml} from './html.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import type {XmlSink} from './xml.ts'

@@ -1,6 +1,6 @@
 // Finds the parts of a workbook: the worksheets, the shared texts and the styles.
 import {Refusal} from '#lib'
-import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
+import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 import type {ZipParts} from './zip-parts.ts'
 
 export type WorkbookParts = {
@@ -45,7 +45,11 @@ async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
       if (name !== 'Relationship') return
       const type = readXmlAttribute(attributes, 'Type') ?? ''
       const target = resolve(folder, readXmlAttribute(attributes, 'Target') ?? '')
-      relations.push({id: readXmlAttribute(attributes, 'Id') ?? '', type: type.slice(type.lastIndexOf('/') + 1), target})
+      relations.push({
+        id: readXmlAttribute(attributes, 'Id') ?? '',
+        type: type.slice(type.lastIndexOf('/') + 1),
+        target,
+      })
     },
     close() {},
     text() {},

@@ -5,7 +5,7 @@ import {parseXlsxCell, type SheetContext} from './cell-value.ts'
 import {textCollector} from './shared-strings.ts'
 import type {SheetBuilder} from './sheet-builder.ts'
 import type {SheetCellStyle} from './styles.ts'
-import {readXmlAttribute, isXmlTrue, type XmlSink} from './xml.ts'
+import {isXmlTrue, readXmlAttribute, type XmlSink} from './xml.ts'
 
 /**
  * Creates an XML handler that adds a worksheet's cells to `builder`. A row or cell without a position follows the
@@ -30,7 +30,11 @@ export function worksheetSink(context: SheetContext, builder: SheetBuilder): Xml
   }
   const endCell = () => {
     const struck = style?.struck || (type === 's' ? context.struckStrings.has(Number(value)) : inline.isStruck())
-    builder.add(column, parseXlsxCell(type, style, type === 'inlineStr' ? inline.take() : value, formula, context), struck)
+    builder.add(
+      column,
+      parseXlsxCell(type, style, type === 'inlineStr' ? inline.take() : value, formula, context),
+      struck,
+    )
   }
   return {
     open(name, attributes) {
@@ -68,7 +72,10 @@ const isHidden = (attributes: string, size: string) =>
 
 function readColumns(attributes: string, builder: SheetBuilder): void {
   if (isHidden(attributes, 'width'))
-    builder.hideColumns(Number(readXmlAttribute(attributes, 'min')) - 1, Number(readXmlAttribute(attributes, 'max')) - 1)
+    builder.hideColumns(
+      Number(readXmlAttribute(attributes, 'min')) - 1,
+      Number(readXmlAttribute(attributes, 'max')) - 1,
+    )
 }
 
 /** Returns the zero-based column of a cell reference: 0 for `A7`, 26 for `AA1`. */

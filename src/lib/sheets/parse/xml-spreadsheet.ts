@@ -1,10 +1,18 @@
 // Reads the "XML Spreadsheet 2003" format, which older systems export, usually with the extension .xls.
-import {type Cell, corruptSheetRefusal, decodeText, isoToDateCell, type SheetLimits, type Sheet, textCell} from '#lib/sheets'
+import {
+  type Cell,
+  corruptSheetRefusal,
+  decodeText,
+  isoToDateCell,
+  type Sheet,
+  type SheetLimits,
+  textCell,
+} from '#lib/sheets'
 import {numberCell} from './cell-value.ts'
 import {parseNumberFormat} from './number-format.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import type {SheetCellStyle} from './styles.ts'
-import {readXmlAttribute, readCountAttribute, isXmlTrue, scanXmlText, type XmlSink} from './xml.ts'
+import {isXmlTrue, readCountAttribute, readXmlAttribute, scanXmlText, type XmlSink} from './xml.ts'
 
 const plain: SheetCellStyle = {...parseNumberFormat('General'), struck: false}
 
@@ -112,7 +120,12 @@ class Workbook implements XmlSink {
     const id = readXmlAttribute(attributes, 'ss:StyleID') ?? this.#rowStyle ?? this.#columnStyles[left]
     const style = this.#styles.get(id ?? null) ?? plain
     this.built.add(left, this.#value(style), struck || style.struck)
-    this.built.merge({top: this.#row, left, bottom: this.#row + readCountAttribute(attributes, 'ss:MergeDown', 0), right})
+    this.built.merge({
+      top: this.#row,
+      left,
+      bottom: this.#row + readCountAttribute(attributes, 'ss:MergeDown', 0),
+      right,
+    })
     this.#column = right + 1
   }
 

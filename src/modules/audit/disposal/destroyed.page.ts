@@ -9,7 +9,13 @@ type DestroyedEngagement = {id: string; number: number; fiscalYear: number; agen
  * Shows the page of a destroyed engagement. The page serves both the audit unit and the audited agency, which cannot
  * see the engagement's history.
  */
-export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: DestroyedEngagement, destroyedOn: Day, above: Crumb) {
+export function showDestroyedEngagement(
+  ctx: Ctx,
+  deps: Deps,
+  left: DestroyedEngagement,
+  destroyedOn: Day,
+  above: Crumb,
+) {
   const {id, number, fiscalYear: year, agencyName} = left
   const title = `${translatorFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`
   return showDestroyedRecord(ctx, deps, {subject: 'Engagement', id, title, above: [above], destroyedOn})

@@ -6,7 +6,13 @@ import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
 import {deleteResultsOfRecords} from '#modules/compliance'
 import {endGrantsOverRecord} from '#services/accounts'
-import {type DisposableContent, type Disposable, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {
+  type Disposable,
+  type DisposableContent,
+  type EndedRecord,
+  extractRowTexts,
+  wipeServiceData,
+} from '#services/disposal'
 import type {Day} from '#thai'
 import {engagementRuleSubject} from '../fieldwork/engagement/engagement.rule-subject.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
@@ -17,10 +23,16 @@ import {listEngagementPeers} from '../fieldwork/team/team.store.ts'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
 import {auditorNames} from '../planning/auditor/auditor.store.ts'
-import {engagementDependentTables, deleteEngagementDependents, collectEngagementRowIds, listRemovedPapersAndLedgers, loadEngagementTextRows} from './belongings.store.ts'
+import {
+  collectEngagementRowIds,
+  deleteEngagementDependents,
+  engagementDependentTables,
+  listRemovedPapersAndLedgers,
+  loadEngagementTextRows,
+} from './dependent-rows.store.ts'
 
-
-const undestroyedEngagements = (db: Reader, ability: Ability) => engagements.all(db, ability).where('destroyedOn', 'is', null)
+const undestroyedEngagements = (db: Reader, ability: Ability) =>
+  engagements.all(db, ability).where('destroyedOn', 'is', null)
 
 const formatReference = ({number, fiscalYear}: EngagementTable): string => `${number}/${fiscalYear}`
 
@@ -123,7 +135,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   if (!ended) throw new Error(`engagement ${id} has not ended`)
   const ids = await collectEngagementRowIds(db, id)
   const records: Record<string, string[]> = {Engagement: [id]}
-  for (const {table, subjects = []} of engagementDependentTables) for (const name of subjects) records[name] = ids.get(table) ?? []
+  for (const {table, subjects = []} of engagementDependentTables)
+    for (const name of subjects) records[name] = ids.get(table) ?? []
   for (const {subject, subjectId} of await listRemovedPapersAndLedgers(db, row))
     records[subject] = [...new Set([...(records[subject] ?? []), subjectId])]
 

@@ -19,4 +19,5 @@ export const addDestroyedDataNotice = async <P extends {lead: string}>(
   db: Reader,
   since: UnitPeriod,
   t: Translate,
-): Promise<P> => ((await hasDestroyedEngagements(db, since)) ? {...page, lead: `${page.lead} ${t('engagement.gap')}`} : page)
+): Promise<P> =>
+  (await hasDestroyedEngagements(db, since)) ? {...page, lead: `${page.lead} ${t('engagement.gap')}`} : page

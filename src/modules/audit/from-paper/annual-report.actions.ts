@@ -3,7 +3,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import {createApprovalAuthority} from '#services/approvals'
-import {markFromPaper, type ScannedPaper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type PaperAct, type ScannedPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
 import {annualReportById, annualReportOfYear, annualReports} from '../follow-up/annual-report/annual-report.store.ts'
@@ -17,7 +17,12 @@ function assertYearBegun(year: number, doneOn: Day): void {
  * Records a past year's annual report as noted on paper. An existing draft for that year is reused.
  * @throws Refusal forbidden; invalid
  */
-export async function recordAnnualReportFromPaper(tx: Tx, deps: Deps, unitId: string, {year, ...paper}: ScannedPaper & {year: number}) {
+export async function recordAnnualReportFromPaper(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  {year, ...paper}: ScannedPaper & {year: number},
+) {
   if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
   assertYearBegun(year, paper.doneOn)
   const id = (await annualReportOfYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))

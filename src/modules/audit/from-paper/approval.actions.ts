@@ -3,31 +3,49 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {
-  createApprovalAuthority,
   correctEarlierApproval,
+  createApprovalAuthority,
   submitForApproval,
   type TextCorrection,
   withdrawEarlierApproval,
 } from '#services/approvals'
-import {type PaperActTarget, markFromPaper, type PaperAct, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, markFromPaper, type PaperAct, type PaperActTarget} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
-import {charterById, charters, listUnitCharters, listCharterReviews} from '../planning/charter/audit-charter.store.ts'
+import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
 import {charterMatter} from '../planning/charter/audit-charter.ts'
 import {lockDraftLongTermPlan} from '../planning/long-term-plan/long-term-audit-plan.actions.ts'
-import {listLongTermEditions, longTermPlanById, longTermPlans} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
-import {longTermMatter, longTermPlanPath, findLongTermSubmissionProblem} from '../planning/long-term-plan/long-term-audit-plan.ts'
+import {
+  listLongTermEditions,
+  longTermPlanById,
+  longTermPlans,
+} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
+import {
+  findLongTermSubmissionProblem,
+  longTermMatter,
+  longTermPlanPath,
+} from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
 import {planItemsRemedy} from '../set-up.ts'
 import type {PaperApprovalInput, PublishedApprovalInput} from './approval.fields.ts'
-import {assertLongTermPlanUnused, withdrawCharterDecision, withdrawLongTermPlanDecision} from './decision-withdrawal.actions.ts'
+import {
+  assertLongTermPlanUnused,
+  withdrawCharterDecision,
+  withdrawLongTermPlanDecision,
+} from './decision-withdrawal.actions.ts'
 import {listCorrectableLongTermParts} from './plan-parts.ts'
 
 /**
  * Marks a submitted record as approved on paper, and creates its approval request as already approved. The paper act is
  * named `<matter>-approved`.
  */
-export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: PaperActTarget, paper: PaperApprovalInput) {
+export async function approveFromPaper(
+  tx: Tx,
+  deps: Deps,
+  matter: string,
+  on: PaperActTarget,
+  paper: PaperApprovalInput,
+) {
   await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
   await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
 }
@@ -40,7 +58,12 @@ type Edition = {id: string; approvedOn: Day | null}
  * @param all the editions, latest first
  * @throws Refusal invalid at `doneOn`
  */
-export function assertApprovalDateOrder(doneOn: Day, id: string, all: readonly Edition[], since: readonly (Day | null)[] = []) {
+export function assertApprovalDateOrder(
+  doneOn: Day,
+  id: string,
+  all: readonly Edition[],
+  since: readonly (Day | null)[] = [],
+) {
   const at = all.findIndex((each) => each.id === id)
   const before = all.slice(at + 1).find(({approvedOn}) => approvedOn !== null && approvedOn > doneOn)?.approvedOn
   if (before) throw invalidField('doneOn', 'auditPaper.problem.beforeEdition', {day: before})
@@ -53,7 +76,12 @@ export function assertApprovalDateOrder(doneOn: Day, id: string, all: readonly E
  * Records that a draft charter was approved on paper, and optionally that it was published.
  * @throws Refusal conflict: the charter is not a draft; invalid
  */
-export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, input: PublishedApprovalInput): Promise<void> {
+export async function recordCharterApproval(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: PublishedApprovalInput,
+): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   assertApprovalDateOrder(input.doneOn, id, await listUnitCharters(tx.db, [row.unitId]))
@@ -73,7 +101,10 @@ export const charterApprovedAct: PaperAct = {
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
     const reviewed = (await listCharterReviews(tx.db, row.id)).map(({reviewedOn}) => reviewedOn)
-    assertApprovalDateOrder(facts.doneOn, row.id, await listUnitCharters(tx.db, [row.unitId]), [row.publishedOn, ...reviewed])
+    assertApprovalDateOrder(facts.doneOn, row.id, await listUnitCharters(tx.db, [row.unitId]), [
+      row.publishedOn,
+      ...reviewed,
+    ])
     await charters.update(tx, row, {approvedOn: facts.doneOn})
     await correctEarlierApproval(tx, deps, entry, facts)
   },

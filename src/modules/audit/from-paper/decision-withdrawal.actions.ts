@@ -1,15 +1,20 @@
 // Withdraws a wrongly recorded decision on a plan or charter. The previous edition comes back into force.
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
-import {charters, listUnitCharters, listCharterReviews} from '../planning/charter/audit-charter.store.ts'
+import {charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
 import {
-  listLongTermEditions,
   isLongTermPlanCited,
+  listLongTermEditions,
   lockLongTermPlans,
   longTermPlans,
 } from '../planning/long-term-plan/long-term-audit-plan.store.ts'
 import {findOverlappingPlan} from '../planning/long-term-plan/long-term-audit-plan.ts'
-import {annualPlanEditions, listAnnualPlanEditions, planHasEngagements, annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
+import {
+  annualAuditPlans,
+  annualPlanEditions,
+  listAnnualPlanEditions,
+  planHasEngagements,
+} from '../planning/plan/annual-audit-plan.store.ts'
 import {freezeRiskAssessment} from '../planning/risk/risk-freeze.ts'
 import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
 
@@ -26,7 +31,9 @@ const verb = 'decision-undone'
  * Builds the alert that the previous edition is back in force. It is needed because the amendment's additions, such as
  * an audit, are dropped without a signature.
  */
-const buildEditionRevertedAlert = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
+const buildEditionRevertedAlert = (key: string) => ({
+  alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}},
+})
 
 /**
  * Returns the date and approver of a plan's earliest approval by an authorised approver, or else of its latest
@@ -85,7 +92,11 @@ export async function assertLongTermPlanUnused(db: Reader, row: LongTermAuditPla
   if (await isLongTermPlanCited(db, row.id)) throw conflict('auditPaper.problem.cited')
 }
 
-export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, ...more}: WithdrawalOptions): Promise<void> {
+export async function withdrawLongTermPlanDecision(
+  tx: Tx,
+  id: string,
+  {state, ...more}: WithdrawalOptions,
+): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
   await assertLongTermPlanUnused(tx.db, row)
   const [, ...earlier] = await listLongTermEditions(tx.db, row)

@@ -43,7 +43,12 @@ const steps = [
  * paper.
  * @throws Refusal conflict: the engagement is consulting or already under way; invalid, with all field errors together
  */
-export async function recordFieldworkFromPaper(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof fieldworkFromPaperFields>) {
+export async function recordFieldworkFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: VersionedInput<typeof fieldworkFromPaperFields>,
+) {
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
   const {leadId, scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, signer} = input
@@ -63,7 +68,13 @@ export async function recordFieldworkFromPaper(tx: Tx, deps: Deps, id: string, i
     await auditProcedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
   }
   const file = await readEngagementFile(tx.db, row, tx.today)
-  const programme = {engagementId: id, unitId, subject: 'programme', subjectId: id, content: currentProgrammeContent(file)} as const
+  const programme = {
+    engagementId: id,
+    unitId,
+    subject: 'programme',
+    subjectId: id,
+    content: currentProgrammeContent(file),
+  } as const
   const approval = {
     role: 'reviewer',
     way: 'paper',

@@ -1,17 +1,23 @@
 // Imports the audit unit's open findings of earlier years from a spreadsheet. These findings have no engagement in
 // Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {type Column, type ParsedTable, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type Column, type ParsedTable} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import {countRowNotes, differingFields, listExportedHeadings, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {
+  countRowNotes,
+  differingFields,
+  type ImportHandler,
+  listExportedHeadings,
+  readAllRowsOrReject,
+} from '#services/imports'
 import {addDays, type Day, searchText} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
-import {assertNotBarredFromFinding} from '../follow-up/finding/bars.ts'
+import {assertNotBarredFromFinding} from '../follow-up/finding/barring-impairments.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingsPath} from '../follow-up/finding/finding.ts'
 import {saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
-import {validateExternalFindingDates, externalFindingFields} from '../follow-up/finding/others/others.fields.ts'
+import {externalFindingFields, validateExternalFindingDates} from '../follow-up/finding/others/others.fields.ts'
 import {listImportedFindings, listNonImportedFindings} from '../follow-up/finding/others/others.store.ts'
 import {loadSeverityLevels} from '../follow-up/finding/severity.ts'
 import {requireOwnAuditUnit} from '../own-unit.ts'
@@ -102,8 +108,9 @@ const findingKey = (row: {agencyId: string; sourceLetter: string | null; title: 
  * Builds the key that matches a row of the findings export to a stored finding. The letter number is empty for a
  * finding of an engagement.
  */
-const exportedRowKey = (row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>) =>
-  [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
+const exportedRowKey = (
+  row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>,
+) => [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
 
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: ParsedTable, columns: Column[]) {
   const known = Map.groupBy(await listImportedFindings(tx.db, unitId), findingKey)

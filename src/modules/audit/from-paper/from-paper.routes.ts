@@ -12,7 +12,7 @@ import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.t
 import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
 import {validateFindingResponse} from '../follow-up/auditee/response.fields.ts'
-import {findingResponseDefaults, clearUnusedResponseDefaults} from '../follow-up/auditee/response.ts'
+import {clearUnusedResponseDefaults, findingResponseDefaults} from '../follow-up/auditee/response.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingPath, findingsPath} from '../follow-up/finding/finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../follow-up/finding/finding-forms.ts'
@@ -21,15 +21,21 @@ import type {FindingTable} from '../follow-up/finding/tables.ts'
 import {requireOwnAuditUnit} from '../own-unit.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
 import {formatAnnualPlanName} from '../planning/plan/annual-audit-plan.page.ts'
-import {type LoadedPlan, loadAnnualPlan, assertAnnualPlanDraft} from '../planning/plan/annual-audit-plan.routes.ts'
+import {assertAnnualPlanDraft, type LoadedPlan, loadAnnualPlan} from '../planning/plan/annual-audit-plan.routes.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
 import {requireAuditors} from '../set-up.ts'
 import {reportedOnPaperFields} from './approval.fields.ts'
-import {recordFieldworkFromPaper, fieldworkFromPaperFields} from './engagement.actions.ts'
+import {fieldworkFromPaperFields, recordFieldworkFromPaper} from './engagement.actions.ts'
 import {buildExampleFindingRow, buildFindingsImport} from './finding-import.actions.ts'
-import {responseLetterFields, findingWithdrawal, progressLetterFields, recordResponseLetter, recordProgressLetter} from './letter.actions.ts'
+import {
+  findingWithdrawal,
+  progressLetterFields,
+  recordProgressLetter,
+  recordResponseLetter,
+  responseLetterFields,
+} from './letter.actions.ts'
 import {maxAuditImportRows} from './opening-table.ts'
-import {examplePlanItemRow, buildPlanItemsImport} from './plan-import.actions.ts'
+import {buildPlanItemsImport, examplePlanItemRow} from './plan-import.actions.ts'
 import {recordAuditReportFromPaper} from './report.actions.ts'
 
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}

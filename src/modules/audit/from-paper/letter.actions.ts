@@ -11,9 +11,23 @@ import {responseFields} from '../follow-up/auditee/response.fields.ts'
 import {findCurrentResponses} from '../follow-up/auditee/response.ts'
 import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
 import {findingById, findings} from '../follow-up/finding/finding.store.ts'
-import {assertFindingInFollowUp, lockFindingForFollowUp, saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
-import {findingResponses, listFindingFollowUps, listFindingResponses, listEffectiveFollowUps} from '../follow-up/finding/follow-up/follow-up.store.ts'
-import {deriveCompletionDates, isOrderStep, wouldRemoveLateness, restartsWork} from '../follow-up/finding/follow-up/follow-up.ts'
+import {
+  assertFindingInFollowUp,
+  lockFindingForFollowUp,
+  saveFollowUp,
+} from '../follow-up/finding/follow-up/follow-up.actions.ts'
+import {
+  findingResponses,
+  listEffectiveFollowUps,
+  listFindingFollowUps,
+  listFindingResponses,
+} from '../follow-up/finding/follow-up/follow-up.store.ts'
+import {
+  deriveCompletionDates,
+  isOrderStep,
+  restartsWork,
+  wouldRemoveLateness,
+} from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
 const letter = {...paperFields, scans: requiredScansField}
@@ -34,7 +48,10 @@ async function lockFindingForLetter(tx: Tx, id: string, {doneOn, version}: {done
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   assertFindingInFollowUp(finding)
   const steps = (await listEffectiveFollowUps(tx.db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
-  const days = [...steps.map(({onDay}) => onDay), ...(await listFindingResponses(tx.db, id)).map((it) => it.confirmedOn ?? '')]
+  const days = [
+    ...steps.map(({onDay}) => onDay),
+    ...(await listFindingResponses(tx.db, id)).map((it) => it.confirmedOn ?? ''),
+  ]
   const day = [finding.issuedOn ?? '', ...days].sort().at(-1) ?? ''
   if (doneOn < day) throw invalidField('doneOn', 'auditPaper.problem.beforeEarlier', {day})
   return finding
@@ -55,7 +72,12 @@ async function discardDraftResponse(tx: Tx, {id, unitId}: FindingTable): Promise
  * Records an agency's signed letter as its answer, in place of an unconfirmed draft.
  * @throws Refusal conflict: the finding has a confirmed answer; invalid at `doneOn`
  */
-export async function recordResponseLetter(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof responseLetterFields>) {
+export async function recordResponseLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: VersionedInput<typeof responseLetterFields>,
+) {
   const finding = await lockFindingForLetter(tx, id, input)
   if (finding.state !== 'issued') throw conflict('auditPaper.problem.answered')
   await discardDraftResponse(tx, finding)
@@ -83,7 +105,12 @@ function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, 
  * Records an agency's progress letter. A letter that reports 100 percent sets the completion date.
  * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `doneOn`
  */
-export async function recordProgressLetter(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof progressLetterFields>) {
+export async function recordProgressLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: VersionedInput<typeof progressLetterFields>,
+) {
   const finding = await lockFindingForLetter(tx, id, input)
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   const {doneOn: onDay, words, percent} = input

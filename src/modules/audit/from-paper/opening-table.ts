@@ -2,7 +2,7 @@
 // none.
 import type {Reader} from '#core'
 import type {Column} from '#lib/tables'
-import {unitDirectory, toImportUnits, unitVocabularies} from '#modules/personnel'
+import {toImportUnits, unitDirectory, unitVocabularies} from '#modules/personnel'
 import {buildUniverseTableForm} from '../planning/universe/universe-reading.ts'
 
 export const maxAuditImportRows = 500

@@ -4,7 +4,13 @@ import {type Caller, type Deps, type Tx, translator} from '#core'
 import {newId} from '#lib'
 import type {Column, ParsedTable} from '#lib/tables'
 import {findOfficialsByName} from '#modules/personnel'
-import {type ImportParameters, countRowNotes, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {
+  countRowNotes,
+  differingFields,
+  type ImportHandler,
+  type ImportParameters,
+  readAllRowsOrReject,
+} from '#services/imports'
 import {arabicDigits} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
@@ -15,7 +21,7 @@ import {lockDraftAnnualPlan} from '../planning/plan/annual-audit-plan.actions.ts
 import {annualPlanItemFields} from '../planning/plan/annual-audit-plan.fields.ts'
 import {annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
 import {fiscalMonths, planPath} from '../planning/plan/annual-audit-plan.ts'
-import {deleteOmission, annualPlanItems, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
+import {annualPlanItems, deleteOmission, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {findRiskAssessment} from '../planning/risk/risk-assessment.store.ts'
 import {addAuditable} from '../planning/universe/auditable.actions.ts'
 import {listYearAuditables} from '../planning/universe/auditable.store.ts'
@@ -130,7 +136,14 @@ export async function buildPlanItemsImport({db}: Deps, {ability}: Caller, about:
 }
 
 const itemKey = (agency: string, name: string) => `${agency} ${removeWhitespace(name)}`
-const emptyAreaDetails = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
+const emptyAreaDetails = {
+  budgetSource: null,
+  budget: null,
+  disbursed: null,
+  contract: null,
+  lastAuditedOn: null,
+  detail: null,
+}
 
 /** Splits a cell into people's names, dropping any numbering and team roles in brackets. */
 const splitNames = (cell = ''): string[] =>
@@ -194,7 +207,13 @@ async function addItems(tx: Tx, planId: string, table: ParsedTable, columns: Col
   const isFrozen = Boolean((await findRiskAssessment(tx.db, unitId, year))?.frozenAt)
   for (const [at, row] of fresh.entries()) {
     const key = itemKey(row.agencyId, row.what)
-    const thing = {...emptyAreaDetails, agencyId: row.agencyId, name: row.what, kind: 'duty', openFindings: null} as const
+    const thing = {
+      ...emptyAreaDetails,
+      agencyId: row.agencyId,
+      name: row.what,
+      kind: 'duty',
+      openFindings: null,
+    } as const
     if (!areaIds.has(key) && !isFrozen) areaIds.set(key, await addAuditable(tx, unitId, year, thing))
     const auditableId = areaIds.get(key) ?? null
     if (auditableId) await deleteOmission(tx.db, edition.id, auditableId)

@@ -6,7 +6,7 @@ import {longTermPlanPath} from '../planning/long-term-plan/long-term-audit-plan.
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
 import {listAnnualPlanEditions, planById} from '../planning/plan/annual-audit-plan.store.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
-import {listPlanEditionItems, listOmittedHighRisks} from '../planning/plan/plan-item.store.ts'
+import {listOmittedHighRisks, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {loadPlanningBasis} from '../planning/plan/planning-basis.store.ts'
 
 function itemParts(path: string, items: {id: string; what: string; agencyName: string}[], t: Translate) {

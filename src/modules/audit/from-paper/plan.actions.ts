@@ -3,19 +3,40 @@
 
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
-import {createApprovalAuthority, correctEarlierApproval, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
-import {markFromPaper, type PaperAct, type PaperRecordTable, listPaperEntries, withdrawPaperEntries} from '#services/from-paper'
+import {
+  correctEarlierApproval,
+  createApprovalAuthority,
+  type TextCorrection,
+  withdrawEarlierApproval,
+} from '#services/approvals'
+import {
+  listPaperEntries,
+  markFromPaper,
+  type PaperAct,
+  type PaperRecordTable,
+  withdrawPaperEntries,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {recountAuditYear} from '../audit-year.store.ts'
 import {listPlanEngagements} from '../fieldwork/engagement/engagement.store.ts'
 import {loadEngagementFacts} from '../fieldwork/engagement/engagement-facts.store.ts'
 import {lockDraftAnnualPlan, publishPlan} from '../planning/plan/annual-audit-plan.actions.ts'
-import {annualPlanEditions, listAnnualPlanEditions, planById, annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
+import {
+  annualAuditPlans,
+  annualPlanEditions,
+  listAnnualPlanEditions,
+  planById,
+} from '../planning/plan/annual-audit-plan.store.ts'
 import {planMatter, planPath} from '../planning/plan/annual-audit-plan.ts'
 import {listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {withHeadcount} from '../planning/plan/plan-staff.store.ts'
 import {lockRiskAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
-import {findPaperAssessmentDate, freezeRiskAssessment, risksAssessedActName, unfreezeRiskAssessment} from '../planning/risk/risk-freeze.ts'
+import {
+  findPaperAssessmentDate,
+  freezeRiskAssessment,
+  risksAssessedActName,
+  unfreezeRiskAssessment,
+} from '../planning/risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {approveFromPaper, assertApprovalDateOrder} from './approval.actions.ts'
 import type {PlanApprovalInput} from './approval.fields.ts'
@@ -31,16 +52,28 @@ async function lockPlanAssessment(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanT
 async function setAssessedOn(tx: Tx, plan: AnnualAuditPlanTable, completedOn: Day | null): Promise<void> {
   const after = {fiscalYear: plan.fiscalYear, ...(completedOn && {day: completedOn})}
   const changes = {completedOn, completedByName: null}
-  await riskAssessments.change(tx, await lockPlanAssessment(tx, plan), changes, completedOn ? 'concluded' : 'reopened', {
-    after,
-  })
+  await riskAssessments.change(
+    tx,
+    await lockPlanAssessment(tx, plan),
+    changes,
+    completedOn ? 'concluded' : 'reopened',
+    {
+      after,
+    },
+  )
 }
 
 /**
  * Records the date of a risk assessment made on paper. The assessment is frozen only if every area has a score, so that
  * missing scores can still be entered.
  */
-async function recordPaperRiskAssessment(tx: Tx, deps: Deps, plan: AnnualAuditPlanTable, partId: string, input: PlanApprovalInput) {
+async function recordPaperRiskAssessment(
+  tx: Tx,
+  deps: Deps,
+  plan: AnnualAuditPlanTable,
+  partId: string,
+  input: PlanApprovalInput,
+) {
   const {completedOn, things, assessed} = await lockPlanAssessment(tx, plan)
   const {riskAssessedOn: doneOn} = input
   if (doneOn === null && completedOn !== null && completedOn > input.doneOn)
@@ -95,7 +128,9 @@ async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRec
   const plan = await planById(db, subjectId)
   const [edition] = await listAnnualPlanEditions(db, [subjectId])
   const ids = (await listPlanEngagements(db, subjectId)).map(({id}) => id)
-  const covered = (await loadEngagementFacts(db, {ids}, {day: recordedOn, past: false})).filter((it) => it.inApprovedPlan)
+  const covered = (await loadEngagementFacts(db, {ids}, {day: recordedOn, past: false})).filter(
+    (it) => it.inApprovedPlan,
+  )
   return [
     {label: t('audit.state.title'), value: t(`audit.state.${edition?.state}`)},
     {label: t('audit.publishedLetter'), value: plan?.publishedLetter ?? null},
@@ -147,7 +182,8 @@ export const annualPlanTextCorrection: TextCorrection = {
   },
   async settle({db}, id) {
     const [latest] = await listAnnualPlanEditions(db, [id])
-    if (!latest || (await listPlanEditionItems(db, latest.id)).length === 0) throw conflict('auditPaper.problem.lastItem')
+    if (!latest || (await listPlanEditionItems(db, latest.id)).length === 0)
+      throw conflict('auditPaper.problem.lastItem')
   },
   alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.plan.one'}}},
 }
@@ -156,5 +192,6 @@ export const risksAssessedAct: PaperAct = {
   label: 'auditPaper.act.risksAssessed',
   subject: 'AnnualAuditPlan',
   mayKeep,
-  correct: async (tx, {subjectId}, {doneOn}) => setAssessedOn(tx, await annualAuditPlans.locked(tx, subjectId, null), doneOn),
+  correct: async (tx, {subjectId}, {doneOn}) =>
+    setAssessedOn(tx, await annualAuditPlans.locked(tx, subjectId, null), doneOn),
 }

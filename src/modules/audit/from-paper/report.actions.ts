@@ -25,7 +25,12 @@ const steps = [
  * Records the dates of an audit reported on paper, and moves the engagement to follow-up.
  * @throws Refusal conflict: the audit was started or carried out in Mukda; invalid, with all date errors together
  */
-export async function recordAuditReportFromPaper(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof reportedOnPaperFields>) {
+export async function recordAuditReportFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: VersionedInput<typeof reportedOnPaperFields>,
+) {
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   const file = await readEngagementFile(tx.db, row, tx.today)
   if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')

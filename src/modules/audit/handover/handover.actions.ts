@@ -20,12 +20,12 @@ import {listBarredAuditorWarnings, parsePlanItemLists, validatePlanStaffing} fro
 import {endSlot, scheduleAuditor} from '../planning/schedule/slot.actions.ts'
 import {engagementSlots, listTeamMembersFrom} from '../planning/schedule/slot.store.ts'
 import {
+  listAssignedProcedures,
+  listAssignedTortCases,
   listAuditorDraftItems,
   listAuditorOpenedItems,
-  listAuditorUnstaffedItems,
-  listAssignedProcedures,
   listAuditorSlotsFrom,
-  listAssignedTortCases,
+  listAuditorUnstaffedItems,
 } from './handover.store.ts'
 
 /**
@@ -39,9 +39,13 @@ function requireStillAssigned<R extends {id: string}>(rows: readonly R[], id: st
 }
 
 /** Ends an auditor's membership of an engagement team and adds the successor, if any. `id` is the engagement's ID. */
-export async function handOverTeamMembership(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
+export async function handOverTeamMembership(
+  tx: Tx,
+  {id, from, to, day, reason}: ResponsibilityTransfer,
+): Promise<void> {
   const engagement = await lockOpenEngagement(tx, id, 'lead', null)
-  const places = async () => (await listTeamMembersFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
+  const places = async () =>
+    (await listTeamMembersFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
   const before = await places()
   if (before.length === 0) throw conflict('refusal.changed')
   const lead = before.find(({role, toDay}) => role === 'lead' && toDay === null)
@@ -52,7 +56,8 @@ export async function handOverTeamMembership(tx: Tx, {id, from, to, day, reason}
     // A membership that has started keeps at least its first day, because the auditor may have worked on that day. A
     // future membership is deleted.
     const toDay = place.fromDay < day ? addDays(day, -1) : place.fromDay
-    if (place.fromDay >= day && place.fromDay > tx.today) await engagementMembers.remove(tx, place, 'member-withdrawn', event)
+    if (place.fromDay >= day && place.fromDay > tx.today)
+      await engagementMembers.remove(tx, place, 'member-withdrawn', event)
     else await removeTeamMember(tx, id, place.id, {toDay, reason, version: place.version})
   }
   if (!to) return
@@ -71,7 +76,11 @@ async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promi
  * Undoes the handover of a team membership. The successor remains a member if they were one before, are among the
  * `planned` auditors, or still have work in the engagement.
  */
-export async function restoreTeamMembership(tx: Tx, passing: ResponsibilityTransfer, planned: readonly string[] = []): Promise<void> {
+export async function restoreTeamMembership(
+  tx: Tx,
+  passing: ResponsibilityTransfer,
+  planned: readonly string[] = [],
+): Promise<void> {
   const {id, from, to, reason} = passing
   const team = Map.groupBy(await listTeamMemberships(tx.db, id), ({officialId}) => officialId)
   const ended = team.get(from.officialId)?.findLast(({toDay}) => toDay !== null)
@@ -81,13 +90,17 @@ export async function restoreTeamMembership(tx: Tx, passing: ResponsibilityTrans
   const place = taken.findLast((each) => isActiveOnOrAfter(each, day))
   const wasLead = ended?.role === 'lead' || planned[0] === from.officialId
   if (!to || !place || (place.role === 'lead' && !wasLead)) return
-  const work = [...(await listAuditorSlotsFrom(tx.db, to.officialId, day)), ...(await listAssignedProcedures(tx.db, to.officialId))]
+  const work = [
+    ...(await listAuditorSlotsFrom(tx.db, to.officialId, day)),
+    ...(await listAssignedProcedures(tx.db, to.officialId)),
+  ]
   const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
   const successorLeaves = isStandIn && !work.some(({engagementId}) => engagementId === id)
   const hasBegun = place.fromDay < day
   // Removes the successor before changing the lead. Otherwise the successor would be recorded as an ordinary member for
   // that day.
-  if (successorLeaves && hasBegun) await removeTeamMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
+  if (successorLeaves && hasBegun)
+    await removeTeamMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
   if (place.role === 'lead') await makeLead(tx, id, from.officialId, day)
   if (successorLeaves && !hasBegun) await handOverTeamMembership(tx, {...passing, from: to, to: null, day})
 }
@@ -115,7 +128,12 @@ export async function handOverProcedure(tx: Tx, {id, from, to, day}: Responsibil
   const {engagementId} = requireStillAssigned(await listAssignedProcedures(tx.db, from.officialId), id)
   const {officialId} = await ensureTeamMember(tx, engagementId, to!.officialId, day > tx.today ? day : tx.today)
   const row = await auditProcedures.locked(tx, id, null)
-  await changeProcedure(tx, engagementId, id, {...pickProcedureTexts(row), officialId, dueOn: row.dueOn, version: row.version})
+  await changeProcedure(tx, engagementId, id, {
+    ...pickProcedureTexts(row),
+    officialId,
+    dueOn: row.dueOn,
+    version: row.version,
+  })
 }
 
 const withSuccessor = (auditors: readonly string[], {from, to}: Pick<ResponsibilityTransfer, 'from' | 'to'>) => [
@@ -127,10 +145,16 @@ export async function handOverDraftPlanItem(tx: Tx, {id, from, to, day}: Respons
   const item = await annualPlanItems.locked(tx, id, null)
   const {months, auditors: before} = parsePlanItemLists(item)
   const auditors = withSuccessor(before, {from, to})
-  await changeAnnualPlanItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
+  await changeAnnualPlanItem(tx, plan.planId, id, {
+    ...item,
+    kind: item.kind as PlanItemValues['kind'],
+    months,
+    auditors,
+  })
   const passed = [{...item, months, auditors: [to!.officialId]}]
   const problems = await validatePlanStaffing(tx.db, plan, passed)
-  for (const message of await listBarredAuditorWarnings(tx.db, plan, passed, tx.today)) problems.push({field: 'auditors', message})
+  for (const message of await listBarredAuditorWarnings(tx.db, plan, passed, tx.today))
+    problems.push({field: 'auditors', message})
   if (problems.length > 0) throw invalid(problems)
 }
 

@@ -10,18 +10,18 @@ import {teamPath} from '../fieldwork/team/team.ts'
 import {findingEditionPath} from '../follow-up/finding/edition/edition.ts'
 import {findingPath} from '../follow-up/finding/finding.ts'
 import {listTortSummaries} from '../follow-up/tort/tort.store.ts'
-import {hasDamage, tortStages, tortPath} from '../follow-up/tort/tort.ts'
+import {hasDamage, tortPath, tortStages} from '../follow-up/tort/tort.ts'
 import {
-  listPendingAgencyResponses,
-  listProposedFindingEditions,
-  listLedEngagements,
-  listEngagementsNeedingHandover,
   type AuditorTaskContext,
-  listUnclearedReviewNotes,
-  presentAuditors,
-  listOwnOpenProcedures,
+  listEngagementsNeedingHandover,
+  listLedEngagements,
   listOwedSourceReplies,
   listOwnAuditTeams,
+  listOwnOpenProcedures,
+  listPendingAgencyResponses,
+  listProposedFindingEditions,
+  listUnclearedReviewNotes,
+  presentAuditors,
 } from './tasks.store.ts'
 
 export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
@@ -30,7 +30,16 @@ export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => 
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
   return (
     await Promise.all(
-      [sourceReplyTasks, agencyResponseTasks, findingEditionTasks, reviewNoteTasks, procedureTasks, engagementTasks, handoverTasks, tortTasks].map((kind) => kind(me)),
+      [
+        sourceReplyTasks,
+        agencyResponseTasks,
+        findingEditionTasks,
+        reviewNoteTasks,
+        procedureTasks,
+        engagementTasks,
+        handoverTasks,
+        tortTasks,
+      ].map((kind) => kind(me)),
     )
   ).flat()
 }
@@ -79,16 +88,20 @@ async function handoverTasks(me: AuditorTaskContext): Promise<Task[]> {
 }
 
 async function procedureTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listOwnOpenProcedures(me)).map(({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
-    label: message('procedure'),
-    about: message('partOf', {title: subject, of: title}),
-    href: `${programmePath(engagementId)}#procedure-${id}`,
-    ...(state === 'fieldwork' && {
-      form: paperId ? workingPaperPath({engagementId, id: paperId}) : `${workingPapersPath(engagementId)}/new?procedure=${id}`,
+  return (await listOwnOpenProcedures(me)).map(
+    ({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
+      label: message('procedure'),
+      about: message('partOf', {title: subject, of: title}),
+      href: `${programmePath(engagementId)}#procedure-${id}`,
+      ...(state === 'fieldwork' && {
+        form: paperId
+          ? workingPaperPath({engagementId, id: paperId})
+          : `${workingPapersPath(engagementId)}/new?procedure=${id}`,
+      }),
+      isAboutPublic: notifiedOn !== null,
+      dueOn,
     }),
-    isAboutPublic: notifiedOn !== null,
-    dueOn,
-  }))
+  )
 }
 
 /**

@@ -1,8 +1,8 @@
 import {can, type Deps} from '#core'
 import type {PersonalReader} from '#web'
+import {instantButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
-import {instantButton} from '../meeting/press.ts'
 import {currentPackEdition} from '../pack/read-pack.ts'
 import {listUnseenAgendaChanges} from './agenda-change.store.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
@@ -11,7 +11,12 @@ import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
  * Builds the notice of agenda changes that a member has not acknowledged. Returns null if there are none, or if
  * `itemId` is given and none concerns that item.
  */
-export async function agendaChangesNotice(deps: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader, itemId?: string) {
+export async function agendaChangesNotice(
+  deps: Deps,
+  row: MeetingRow,
+  {ability, actor, t}: PersonalReader,
+  itemId?: string,
+) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
   const changes = await listUnseenAgendaChanges(deps.db, ability, actor.accountId, row.id)
   const latest = changes.at(-1)

@@ -4,7 +4,7 @@ import {forbidden, type Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
 import {meetings} from '../meeting/meeting.store.ts'
 import {isInquiryCommittee} from '../meeting/meeting.ts'
-import {markAgendaChangesSeen, listUnseenAgendaChanges, listUpcomingAgendaChanges} from './agenda-change.store.ts'
+import {listUnseenAgendaChanges, listUpcomingAgendaChanges, markAgendaChangesSeen} from './agenda-change.store.ts'
 import {agendaItemPath} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
@@ -13,7 +13,8 @@ export const agendaChangeMessage = ({kind, titleBefore, titleAfter}: AgendaChang
   values: {before: titleBefore ?? '', after: titleAfter ?? ''},
 })
 
-export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): string => agendaItemPath({id: itemId, meetingId})
+export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): string =>
+  agendaItemPath({id: itemId, meetingId})
 
 /** Builds one task on the Today page for each changed agenda item, describing its latest change. */
 export const agendaChangeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {

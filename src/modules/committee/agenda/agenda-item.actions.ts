@@ -1,6 +1,6 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {splitNameAndPositionNumber, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#modules/personnel'
 import type {AffectedPerson} from '#services/agenda-offers'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
@@ -8,9 +8,15 @@ import {isMeetingOver} from '../meeting/meeting.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import type {AgendaItemInput} from './agenda-item.fields.ts'
-import {listAllAgendaItems, insertAgendaChange, agendaItems, listAgendaItemParties, setAgendaItemParties} from './agenda-item.store.ts'
+import {
+  agendaItems,
+  insertAgendaChange,
+  listAgendaItemParties,
+  listAllAgendaItems,
+  setAgendaItemParties,
+} from './agenda-item.store.ts'
 import {parseNameLines} from './agenda-item.ts'
-import {syncItemRecusals} from './recusal-finding.ts'
+import {syncItemRecusals} from './recusal-detection.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
 /**

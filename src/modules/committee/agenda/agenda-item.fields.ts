@@ -15,7 +15,11 @@ export const agendaPartField = field.custom(
 
 export const agendaItemFields = {
   part: agendaPartField,
-  kind: field.select(agendaItemKinds, 'agenda.kind', {help: 'agenda.field.kindHelp', optional: true, blank: 'agenda.noKind'}),
+  kind: field.select(agendaItemKinds, 'agenda.kind', {
+    help: 'agenda.field.kindHelp',
+    optional: true,
+    blank: 'agenda.noKind',
+  }),
   title: field.text(240),
   background: field.prose(20_000, {optional: true, rows: 6}),
   proposal: field.prose(20_000, {optional: true}),

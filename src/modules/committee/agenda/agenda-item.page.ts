@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
 import {wasClosedWithoutVote, wasItemDealtWith} from '../correction/correction.ts'
 import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
@@ -8,8 +8,8 @@ import {canEditMeeting, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {agendaItemBadge} from '../meeting/now.page.ts'
 import {packPath} from '../pack/pack.ts'
 import {canRecordProceedings, proceedingsItemPath} from '../proceedings/proceedings.ts'
-import {canAddTaskToNotedItem} from '../resolution/decided.ts'
-import {type DecisionCardData, buildDecisionCard} from '../resolution/resolution.page.ts'
+import {buildDecisionCard, type DecisionCardData} from '../resolution/resolution.page.ts'
+import {canAddTaskToNotedItem} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import type {AgendaChangesNotice} from './agenda-change.page.ts'
 import {agendaItemPath} from './agenda-item.ts'
@@ -105,7 +105,11 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader)
       ...(corrects && isRunning && wasClosedWithoutVote(item)
         ? [{label: t('correction.itemReopening.title'), href: `${path}/reopening`, icon: 'history'}]
         : []),
-      ...(canEdit && !read.confirmed && !isRunning && canRecordProceedings(row, reader.today) && item.state !== 'withdrawn'
+      ...(canEdit &&
+      !read.confirmed &&
+      !isRunning &&
+      canRecordProceedings(row, reader.today) &&
+      item.state !== 'withdrawn'
         ? [
             {
               label: t(isMeetingOver(row) ? 'proceedings.correct' : 'proceedings.title'),

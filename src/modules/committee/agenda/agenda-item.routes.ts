@@ -1,14 +1,23 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict} from '#lib'
 import {loadTimeline} from '#services/history'
-import {type Ctx, field, formGroup, buildTranslatedOptions, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {
+  buildTranslatedOptions,
+  type Ctx,
+  field,
+  formGroup,
+  getPageReader,
+  loadRecordPanels,
+  type Routes,
+  show,
+} from '#web'
 import {choice} from '#web/fields'
 import {findActingMembers, requireActingMembers} from '../committee/acting-member.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {requireEditableMeeting, meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import {buildLiveStatus} from '../meeting/now.page.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
@@ -18,13 +27,19 @@ import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {agendaChangesNotice} from './agenda-change.page.ts'
-import {addAgendaItem, addItemToLockedMeeting, changeAgendaItem, moveAgendaItem, withdrawAgendaItem} from './agenda-item.actions.ts'
+import {
+  addAgendaItem,
+  addItemToLockedMeeting,
+  changeAgendaItem,
+  moveAgendaItem,
+  withdrawAgendaItem,
+} from './agenda-item.actions.ts'
 import {agendaItemFields} from './agenda-item.fields.ts'
 import {agendaItemPage} from './agenda-item.page.ts'
-import {listCarryOverOrigins, listAgendaItemParties} from './agenda-item.store.ts'
+import {listAgendaItemParties, listCarryOverOrigins} from './agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject, agendaParts} from './agenda-item.ts'
 import {addAgendaAttachments} from './agenda-papers.actions.ts'
-import {titledFileFields, validateAttachmentTitles, pairFilesWithTitles} from './agenda-papers.fields.ts'
+import {pairFilesWithTitles, titledFileFields, validateAttachmentTitles} from './agenda-papers.fields.ts'
 import {enclosureWarning} from './agenda-papers.routes.ts'
 import {listEarlierDiscussionNotes} from './deferral.ts'
 import {buildEnclosureModels} from './enclosures.page.ts'
@@ -32,9 +47,16 @@ import {listItemCopies} from './item-copy.store.ts'
 import {isItemOpenToMembers, listUnrecusedMembers, possibleConflictsNotice} from './item-members.ts'
 import {findOwnItemNote} from './item-note.store.ts'
 import {decryptItemNote} from './item-note.ts'
-import {agendaItemForms, loadRequestedAgendaItem, agendaItemRoute, redirectToSavedItem, type MeetingItem, itemTitleAsLead} from './item-reading.ts'
+import {
+  agendaItemForms,
+  agendaItemRoute,
+  itemTitleAsLead,
+  loadRequestedAgendaItem,
+  type MeetingItem,
+  redirectToSavedItem,
+} from './item-reading.ts'
 import {loadMinutesLinks} from './minutes-link.store.ts'
-import {listSecretaryRecusals, findPossibleSuperiors} from './recusal.store.ts'
+import {findPossibleSuperiors, listSecretaryRecusals} from './recusal.store.ts'
 import {interestDeclarationPath} from './recusal.ts'
 import {declareInterest, retractDeclaration} from './recusal-declaration.actions.ts'
 
@@ -85,7 +107,9 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       return {
         id,
         meetingId,
-        fileIds: await addAgendaAttachments(tx, deps.keys, meetingId, id, pairFilesWithTitles({files, fileTitles}), {isNew: true}),
+        fileIds: await addAgendaAttachments(tx, deps.keys, meetingId, id, pairFilesWithTitles({files, fileTitles}), {
+          isNew: true,
+        }),
       }
     },
     redirect: agendaItemPath,
@@ -165,7 +189,9 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
         ? await listResolutionTasks(deps.db, resolution.id)
         : [],
     brought: await loadRecordPanels(deps, caller, {subject: agendaItemSubject, id: item.id}, lang),
-    panels: resolution ? await loadRecordPanels(deps, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
+    panels: resolution
+      ? await loadRecordPanels(deps, caller, {subject: resolutionSubject, id: resolution.id}, lang)
+      : [],
     history: await loadTimeline(deps, caller, agendaItemSubject, item.id, lang),
   }
   const tied = await possibleConflictsNotice(deps, sitting, item, reader)

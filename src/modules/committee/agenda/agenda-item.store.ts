@@ -146,16 +146,25 @@ export const listAgendaItemParties = (db: Reader, itemIds: readonly string[]): P
     ? Promise.resolve([])
     : db.selectFrom('itemParty').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
 
-export async function setAgendaItemParties(db: Writer, itemId: string, people: readonly AffectedPerson[]): Promise<void> {
+export async function setAgendaItemParties(
+  db: Writer,
+  itemId: string,
+  people: readonly AffectedPerson[],
+): Promise<void> {
   await db.deleteFrom('itemParty').where('itemId', '=', itemId).execute()
   const rows = people.map(({officialId, name}) => ({id: newId(), itemId, officialId, name}))
   await insertMany(db, 'itemParty', rows)
 }
 
-export const insertAgendaChange = (db: Writer, row: AgendaChangeTable) => db.insertInto('agendaChange').values(row).execute()
+export const insertAgendaChange = (db: Writer, row: AgendaChangeTable) =>
+  db.insertInto('agendaChange').values(row).execute()
 
 /** Changes since the notice to items that the reader may see, the newest first. */
-export const listVisibleAgendaChanges = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaChangeTable[]> =>
+export const listVisibleAgendaChanges = (
+  db: Reader,
+  ability: Ability,
+  meetingId: string,
+): Promise<AgendaChangeTable[]> =>
   db
     .selectFrom('agendaChange')
     .innerJoin('agendaItem', 'agendaItem.id', 'agendaChange.itemId')

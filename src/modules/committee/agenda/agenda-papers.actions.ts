@@ -2,22 +2,22 @@ import type {Tx} from '#core'
 import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
 import {allFileKinds} from '#lib/file-kinds'
 import {
-  listEarlierFileVersions,
   fileById,
   filesOfRecord,
   fileTitle,
+  listEarlierFileVersions,
+  readCustomFileTitle,
   removeFile,
   replaceFile,
   retitleFile,
   storeFile,
-  readCustomFileTitle,
 } from '#services/files'
 import type {Upload} from '#web'
-import {lockMeetingAgenda, lockEditableAgendaItem, recordAgendaChange} from './agenda-item.actions.ts'
+import {lockEditableAgendaItem, lockMeetingAgenda, recordAgendaChange} from './agenda-item.actions.ts'
 import {agendaItems} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {enclosureSearchSource} from './agenda-search.store.ts'
-import {listLaterCarriedItems, leaveEnclosureGap} from './papers.store.ts'
+import {leaveEnclosureGap, listLaterCarriedItems} from './papers.store.ts'
 
 /**
  * Attaches files to an agenda item, and to any pending item to which it was carried over. The files of a secret item

@@ -2,17 +2,27 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {z} from 'zod'
 import {type Caller, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
-import {currentFiles, readFileName, filesOfRecord, fileTitle, loadRenditions} from '#services/files'
-import {type Ctx, redirectAfterChange, field, formGroup, type Routes} from '#web'
+import {currentFiles, filesOfRecord, fileTitle, loadRenditions, readFileName} from '#services/files'
+import {type Ctx, field, formGroup, type Routes, redirectAfterChange} from '#web'
 import {isMeetingOver, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {acknowledgeAgendaChanges} from './agenda-change.ts'
 import {agendaItemPath, agendaItemSubject} from './agenda-item.ts'
-import {addAgendaAttachments, removeAgendaAttachment, replaceAgendaAttachment, retitleAgendaAttachments} from './agenda-papers.actions.ts'
-import {titledFileFields, validateAttachmentTitles, attachmentTitleRows, pairFilesWithTitles} from './agenda-papers.fields.ts'
+import {
+  addAgendaAttachments,
+  removeAgendaAttachment,
+  replaceAgendaAttachment,
+  retitleAgendaAttachments,
+} from './agenda-papers.actions.ts'
+import {
+  attachmentTitleRows,
+  pairFilesWithTitles,
+  titledFileFields,
+  validateAttachmentTitles,
+} from './agenda-papers.fields.ts'
 import {renderEnclosures} from './enclosure.ts'
-import {loadEditableAgendaItem, agendaItemForms, agendaItemRoute, itemTitleAsLead} from './item-reading.ts'
+import {agendaItemForms, agendaItemRoute, itemTitleAsLead, loadEditableAgendaItem} from './item-reading.ts'
 
 /**
  * Limits the list of file names in a flash message, which is stored in a cookie. The item's page lists all the files.
@@ -43,7 +53,9 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
       if (isMeetingOver(row)) throw conflict('meeting.problem.over')
     },
     fields: {titles: attachmentTitleRows(new Map())},
-    adapt: ({files}) => ({titles: attachmentTitleRows(new Map(files.map((file) => [file.id, readFileName(deps, file)])))}),
+    adapt: ({files}) => ({
+      titles: attachmentTitleRows(new Map(files.map((file) => [file.id, readFileName(deps, file)]))),
+    }),
     values: ({files}) =>
       Object.fromEntries(files.map((file) => [field.rowField('title', file.id), fileTitle(deps, file)])),
     version: ({item}) => item.version,
@@ -55,7 +67,8 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
   })
   form('paperRemoval', {
     postTo: `${agendaItemRoute}/papers/:file/removal`,
-    run: (tx, {row, item}, _, {param}) => removeAgendaAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}),
+    run: (tx, {row, item}, _, {param}) =>
+      removeAgendaAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}),
     flash: 'agenda.said.paperRemoved',
   })
   agendaItemForms(

@@ -16,8 +16,15 @@ const itemsOfMeetings = (db: Reader) =>
     .select(['agendaItem.meetingId', 'agendaItem.title', 'number', 'year', 'committee.name as committeeName'])
     .where('agendaItem.state', '<>', 'withdrawn')
 
-export const formatMeetingSearchLabel = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
-  `${committeeName} ${number}/${year}`
+export const formatMeetingSearchLabel = ({
+  committeeName,
+  number,
+  year,
+}: {
+  committeeName: string
+  number: number
+  year: number
+}) => `${committeeName} ${number}/${year}`
 
 const forReadersOfItem = {
   may: (ability: Ability) => canSome(ability, 'read', agendaItemSubject),
@@ -59,7 +66,9 @@ const enclosures = createIndexedSource({
   table: 'file',
   rows: (db: Reader) =>
     itemsOfMeetings(db)
-      .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject))
+      .innerJoin('file', (on) =>
+        on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject),
+      )
       .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
       .select([
         'file.id',

@@ -1,13 +1,13 @@
 // The agenda in its five parts, as the page of a meeting shows it.
 import type {PersonalReader} from '#web'
+import {instantButton} from '../meeting/instant-button.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
-import {pendingConfirmationPath, agendaItemBadge, describeItemOutcome} from '../meeting/now.page.ts'
-import {instantButton} from '../meeting/press.ts'
+import {agendaItemBadge, describeItemOutcome, pendingConfirmationPath} from '../meeting/now.page.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {agendaItemPath, agendaParts} from './agenda-item.ts'
-import {itemPackPageRanges, activeItemPageLabels, enclosurePageAnchor} from './pack-page.ts'
+import {activeItemPageLabels, enclosurePageAnchor, itemPackPageRanges} from './pack-page.ts'
 import {withheldItemsText} from './withheld-item.ts'
 
 export function buildAgendaSections(
@@ -25,7 +25,10 @@ export function buildAgendaSections(
     withheld: withheldItemsText(file.withheld, reader.t, Number(part)),
     items: file.items
       .filter((item) => item.part === Number(part) && (item.state !== 'withdrawn' || item.toldOn !== null))
-      .map((item) => ({...buildItemRow(file, item, canEdit, reader), confirm: pendingConfirmationPath(file, item, unconfirmed)})),
+      .map((item) => ({
+        ...buildItemRow(file, item, canEdit, reader),
+        confirm: pendingConfirmationPath(file, item, unconfirmed),
+      })),
   }))
 }
 
@@ -62,5 +65,8 @@ function buildItemRow(file: MeetingFile, item: AgendaItemTable, canEdit: boolean
 /** Lists the directions in which an item can move within its part of the agenda. */
 function moveDirections({items}: MeetingFile, {id, part}: AgendaItemTable): ('up' | 'down')[] {
   const siblings = items.filter((item) => item.part === part && item.state !== 'withdrawn')
-  return [...(siblings.at(0)?.id === id ? [] : ['up' as const]), ...(siblings.at(-1)?.id === id ? [] : ['down' as const])]
+  return [
+    ...(siblings.at(0)?.id === id ? [] : ['up' as const]),
+    ...(siblings.at(-1)?.id === id ? [] : ['down' as const]),
+  ]
 }

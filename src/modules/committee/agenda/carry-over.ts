@@ -8,13 +8,17 @@ import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {itemQuestions, listItemQuestions} from '../question/question.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {appendAgendaItem} from './agenda-item.actions.ts'
-import {markItemsAnnounced, listAgendaItemParties} from './agenda-item.store.ts'
+import {listAgendaItemParties, markItemsAnnounced} from './agenda-item.store.ts'
 import {moveItemCopies} from './item-copy.store.ts'
-import {privateItemNotes, listNotesToCarryOver} from './item-note.store.ts'
-import {copyRecusals} from './recusal-finding.ts'
+import {listNotesToCarryOver, privateItemNotes} from './item-note.store.ts'
+import {copyRecusals} from './recusal-detection.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
-export async function carryOverAgendaItems(tx: Tx, meeting: MeetingTable, all: readonly AgendaItemTable[]): Promise<void> {
+export async function carryOverAgendaItems(
+  tx: Tx,
+  meeting: MeetingTable,
+  all: readonly AgendaItemTable[],
+): Promise<void> {
   // Items that confirm minutes are not carried over, because every agenda gets new items for unconfirmed minutes.
   const left = all.filter(({sourceSubject}) => sourceSubject !== meetingSubject)
   if (left.length === 0) return

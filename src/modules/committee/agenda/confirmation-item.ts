@@ -2,11 +2,22 @@
 // change, and members who already have the agenda are notified.
 
 import type {Tx} from '#core'
-import {listLaterUnstartedMeetings, findLastHeldMeeting, meetingById, listUnstartedMeetings} from '../meeting/meeting.store.ts'
+import {
+  findLastHeldMeeting,
+  listLaterUnstartedMeetings,
+  listUnstartedMeetings,
+  meetingById,
+} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
-import {putOnAgenda, recordAgendaChange, markAgendaItemWithdrawn} from './agenda-item.actions.ts'
-import {listAllAgendaItems, listMinutesConfirmationItems, agendaItems, listEndedMeetingsUpTo, listPendingItemsBySource} from './agenda-item.store.ts'
+import {markAgendaItemWithdrawn, putOnAgenda, recordAgendaChange} from './agenda-item.actions.ts'
+import {
+  agendaItems,
+  listAllAgendaItems,
+  listEndedMeetingsUpTo,
+  listMinutesConfirmationItems,
+  listPendingItemsBySource,
+} from './agenda-item.store.ts'
 
 const confirmationTitle = ({number, year}: MeetingTable) => `รับรองรายงานการประชุม ครั้งที่ ${number}/${year}`
 

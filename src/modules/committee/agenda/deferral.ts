@@ -36,7 +36,8 @@ export async function listEarlierDiscussionNotes(
 ) {
   return (await listItemDeferrals(db, item, t))
     .filter(
-      ({earlier, isShared}) => earlier.discussion && can(ability, isShared ? 'read' : 'edit', agendaItemSubject, earlier),
+      ({earlier, isShared}) =>
+        earlier.discussion && can(ability, isShared ? 'read' : 'edit', agendaItemSubject, earlier),
     )
     .map(({earlier, label}) => ({label, text: earlier.discussion}))
 }

@@ -3,12 +3,12 @@ import {extname} from 'node:path'
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
-import {currentFiles, listEarlierFileVersions, type FileTable, filesOfRecord} from '#services/files'
+import {currentFiles, type FileTable, filesOfRecord, listEarlierFileVersions} from '#services/files'
 import {formatDay} from '#thai'
 import {meetingById} from '../meeting/meeting.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {listAgendaItemPositions} from './agenda-item.store.ts'
-import {enclosureNumber, numberAgendaItems, agendaItemSubject} from './agenda-item.ts'
+import {agendaItemSubject, enclosureNumber, numberAgendaItems} from './agenda-item.ts'
 import {agendaItemById} from './papers.store.ts'
 
 /**
@@ -36,7 +36,12 @@ export async function enclosureDownloadName(db: Reader, file: FileTable, name: s
   const item = await agendaItemById(db, file.subjectId)
   const {meetingId, secrecy} = item
   const itemNumber = numberAgendaItems(await listAgendaItemPositions(db, meetingId)).get(file.subjectId)
-  const place = formatVersionedNumber(item, await filesOfRecord(db, agendaItemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
+  const place = formatVersionedNumber(
+    item,
+    await filesOfRecord(db, agendaItemSubject, file.subjectId),
+    file,
+    itemNumber ?? 'ถอน',
+  )
   if (secrecy === 'open' && !file.sealed) return itemNumber ? `${place} ${name}` : name
   const meeting = orNotFound(await meetingById(db, meetingId))
   // A non-secret item's file is encrypted if the item is or was secret at another meeting. Its name then shows no
@@ -46,7 +51,12 @@ export async function enclosureDownloadName(db: Reader, file: FileTable, name: s
 }
 
 /** Formats an enclosure's number, such as `4.1-2`, or `4.1-2 ฉบับเดิม 1` for its first replaced version. */
-function formatVersionedNumber(item: AgendaItemTable, files: readonly FileTable[], file: FileTable, itemNumber: string): string {
+function formatVersionedNumber(
+  item: AgendaItemTable,
+  files: readonly FileTable[],
+  file: FileTable,
+  itemNumber: string,
+): string {
   const at = currentFiles(files).findIndex((each) =>
     [each, ...listEarlierFileVersions(files, each)].some(({id}) => id === file.id),
   )

@@ -2,7 +2,7 @@
 // health check.
 import type {Ability, Deps, Translate} from '#core'
 import {missingOfficeParts} from '#lib/pdf'
-import {currentFiles, readFileName, filesOfRecords, needsPdfConversion, loadRenditions} from '#services/files'
+import {currentFiles, filesOfRecords, loadRenditions, needsPdfConversion, readFileName} from '#services/files'
 import type {HealthCheck} from '#services/health'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingPath} from '../meeting/meeting.ts'
@@ -10,7 +10,7 @@ import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import {meetingIdToConfirm} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {listAgendaItemPositions, listVisibleAgendaItems} from './agenda-item.store.ts'
-import {enclosureNumber, numberAgendaItems, agendaItemPath, agendaItemSubject} from './agenda-item.ts'
+import {agendaItemPath, agendaItemSubject, enclosureNumber, numberAgendaItems} from './agenda-item.ts'
 import {hasWaitingEnclosures} from './papers.store.ts'
 
 /** Links to the minutes that these items are to confirm, but that are not in the pack because they were not sent. */
@@ -31,7 +31,9 @@ export async function listUnsentMinutesLinks({db}: Deps, items: readonly AgendaI
  */
 export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: string, t: Translate) {
   const numbers = numberAgendaItems(await listAgendaItemPositions(deps.db, meetingId))
-  const readable = (await listVisibleAgendaItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
+  const readable = (await listVisibleAgendaItems(deps.db, ability, meetingId)).filter(
+    ({state}) => state !== 'withdrawn',
+  )
   const ids = readable.flatMap(({id}) => (numbers.has(id) ? id : []))
   const files = currentFiles(await filesOfRecords(deps.db, agendaItemSubject, ids))
   const renditions = await loadRenditions(deps.db, files)

@@ -1,6 +1,6 @@
 // Extracts the pages and text of an agenda item's enclosures.
 import type {Caller, Deps, RecordedEvent, Tx} from '#core'
-import {type FileTable, retryRendition, renderFiles} from '#services/files'
+import {type FileTable, renderFiles, retryRendition} from '#services/files'
 import {scheduleJob} from '#services/jobs'
 import {schedulePackNumbering} from '../pack/pack.listener.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
@@ -28,7 +28,8 @@ async function onRenditionStored(tx: Tx, file: FileTable, isChanged: boolean): P
     await recordAgendaChange(tx, item, {kind: 'paperPages', titleBefore: item.title, titleAfter: item.title})
 }
 
-export const rerenderEnclosure = (deps: Deps, caller: Caller, file: FileTable) => retryRendition(deps, caller, file, {stored: onRenditionStored})
+export const rerenderEnclosure = (deps: Deps, caller: Caller, file: FileTable) =>
+  retryRendition(deps, caller, file, {stored: onRenditionStored})
 
 /**
  * Schedules the job that renders new enclosures. This is an event listener, so that it covers every way in which an

@@ -1,13 +1,25 @@
 // An item's enclosures as its page shows them, with the versions that they replaced.
 import type {Deps, Translate} from '#core'
-import {currentFiles, listEarlierFileVersions, filesOfRecord, fileTitle, loadRenditions, toFileView} from '#services/files'
+import {
+  currentFiles,
+  filesOfRecord,
+  fileTitle,
+  listEarlierFileVersions,
+  loadRenditions,
+  toFileView,
+} from '#services/files'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {enclosureNumber, agendaItemSubject} from './agenda-item.ts'
+import {agendaItemSubject, enclosureNumber} from './agenda-item.ts'
 import {activeItemPageLabels, enclosurePageAnchor, formatEnclosurePage} from './pack-page.ts'
 
-export async function buildEnclosureModels(deps: Deps, item: AgendaItemTable, number: string | undefined, t: Translate) {
+export async function buildEnclosureModels(
+  deps: Deps,
+  item: AgendaItemTable,
+  number: string | undefined,
+  t: Translate,
+) {
   const all = await filesOfRecord(deps.db, agendaItemSubject, item.id)
   const files = currentFiles(all)
   const renditions = await loadRenditions(deps.db, files)

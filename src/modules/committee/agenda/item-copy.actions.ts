@@ -1,13 +1,13 @@
 import type {Tx} from '#core'
-import {conflict, pluckIds, invalid, newId, type Problem} from '#lib'
+import {conflict, invalid, newId, type Problem, pluckIds} from '#lib'
 import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
-import {type Seat, listSeatsOnDate} from '../meeting/seat.store.ts'
+import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {lockMeetingAgenda, lockEditableAgendaItem} from './agenda-item.actions.ts'
+import {lockEditableAgendaItem, lockMeetingAgenda} from './agenda-item.actions.ts'
 import type {CopyCorrection, CopyIssueInput, CopyReturnInput} from './agenda-item.fields.ts'
 import {agendaItems} from './agenda-item.store.ts'
-import {listItemCopies, insertItemCopies, itemCopies, markItemCopiesReturned} from './item-copy.store.ts'
+import {insertItemCopies, itemCopies, listItemCopies, markItemCopiesReturned} from './item-copy.store.ts'
 import {isCopyUnreturned, membersEligibleForCopy} from './item-copy.ts'
 import {listItemRecusals} from './recusal.store.ts'
 import type {ItemCopyTable} from './tables.ts'
@@ -81,10 +81,17 @@ export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, memb
  * Records that members have returned their copies of a secret item's documents.
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was issued
  */
-export async function recordItemCopyReturns(tx: Tx, meetingId: string, itemId: string, input: CopyReturnInput): Promise<void> {
+export async function recordItemCopyReturns(
+  tx: Tx,
+  meetingId: string,
+  itemId: string,
+  input: CopyReturnInput,
+): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
-  const returned = (await listItemCopies(tx.db, itemId)).filter((copy) => isCopyUnreturned(copy) && input.copyIds.includes(copy.id))
+  const returned = (await listItemCopies(tx.db, itemId)).filter(
+    (copy) => isCopyUnreturned(copy) && input.copyIds.includes(copy.id),
+  )
   const problems: Problem[] = []
   if (returned.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
   if (input.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})

@@ -4,7 +4,7 @@ import {isMeetingOver} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {agendaItemPath} from './agenda-item.ts'
 import type {UnreturnedCopy} from './item-copy.store.ts'
-import {itemCopiesPath, isCopyUnreturned} from './item-copy.ts'
+import {isCopyUnreturned, itemCopiesPath} from './item-copy.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 type ItemInMeeting = {row: MeetingRow; item: AgendaItemTable}

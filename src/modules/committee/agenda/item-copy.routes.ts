@@ -12,8 +12,8 @@ import {numberAgendaItems} from './agenda-item.ts'
 import {formatSecretDocumentTitle} from './download-name.ts'
 import {correctItemCopy, issueItemCopies, recordItemCopyReturns} from './item-copy.actions.ts'
 import {listItemCopies} from './item-copy.store.ts'
-import {itemCopiesPath, isCopyUnreturned, membersEligibleForCopy} from './item-copy.ts'
-import {loadEditableAgendaItem, agendaItemForms} from './item-reading.ts'
+import {isCopyUnreturned, itemCopiesPath, membersEligibleForCopy} from './item-copy.ts'
+import {agendaItemForms, loadEditableAgendaItem} from './item-reading.ts'
 import {listItemRecusals} from './recusal.store.ts'
 
 const path = itemCopiesPath({meetingId: ':id', id: ':item'})
@@ -29,7 +29,11 @@ export function itemCopyRoutes(router: Routes, deps: Deps): void {
     fields: copyIssueFields,
     async widgets({row, item}) {
       const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
-      const eligible = membersEligibleForCopy(seats, await listItemCopies(deps.db, item.id), await listItemRecusals(deps.db, [item.id]))
+      const eligible = membersEligibleForCopy(
+        seats,
+        await listItemCopies(deps.db, item.id),
+        await listItemRecusals(deps.db, [item.id]),
+      )
       return {memberIds: {options: seatOptions(eligible)}}
     },
     values: () => ({givenOn: deps.clock.today()}),

@@ -4,7 +4,8 @@ import {agendaItemPath} from './agenda-item.ts'
 import {isRecusalActive} from './recusal.ts'
 import type {ItemCopyTable} from './tables.ts'
 
-export const itemCopiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${agendaItemPath(item)}/copies`
+export const itemCopiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${agendaItemPath(item)}/copies`
 
 /** Whether a copy is printed and has not been returned. */
 export const isCopyUnreturned = ({returnedOn, electronic}: ItemCopyTable): boolean => returnedOn === null && !electronic

@@ -6,9 +6,9 @@ import type {PersonalReader} from '#web'
 import {type ActingMembers, findActingMembers} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
-import {type Seat, listSeatsOnDate} from '../meeting/seat.store.ts'
+import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {listAgendaItemParties, findVisibleAgendaItem} from './agenda-item.store.ts'
+import {findVisibleAgendaItem, listAgendaItemParties} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {listItemRecusals} from './recusal.store.ts'
 import {isRecusalActive, seatPersonId} from './recusal.ts'
@@ -27,7 +27,8 @@ export async function listUnrecusedMembers(db: Reader, {row, item}: ItemOnAgenda
   const out = (await listItemRecusals(db, [item.id])).filter(isRecusalActive)
   const seats = await listSeatsOnDate(db, row.committeeId, row.heldOn)
   return seats.filter(
-    (seat) => seat.counts && !out.some(({memberId, personId}) => memberId === seat.id || personId === seatPersonId(seat)),
+    (seat) =>
+      seat.counts && !out.some(({memberId, personId}) => memberId === seat.id || personId === seatPersonId(seat)),
   )
 }
 
@@ -35,7 +36,8 @@ export const resolveActingOnItem = async (
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
   of: ItemOnAgenda,
-): Promise<ActingMembers | null> => findActingMembers(await listUnrecusedMembers(db, of), actor, can(ability, 'edit', agendaItemSubject, of.item))
+): Promise<ActingMembers | null> =>
+  findActingMembers(await listUnrecusedMembers(db, of), actor, can(ability, 'edit', agendaItemSubject, of.item))
 
 /**
  * Locks the meeting, as every agenda change does, and loads an item. Requires only the permission to read the item.
@@ -46,7 +48,6 @@ export async function lockMeetingForItemReader(tx: Tx, {id, meetingId}: Pick<Age
   const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, id))
   return {row, item}
 }
-
 
 /**
  * Builds a warning about members with a possible conflict of interest in an item, or returns null. The item's editors
@@ -69,7 +70,10 @@ export async function possibleConflictsNotice(
     )
   if (seats.length === 0) return null
   const names = (await listAgendaItemParties(deps.db, [item.id])).map(({name}) => name)
-  const conflictedIds = await findConflictedPeople(deps, seats, {names, words: [item.title, item.background, item.proposal].join(' ')})
+  const conflictedIds = await findConflictedPeople(deps, seats, {
+    names,
+    words: [item.title, item.background, item.proposal].join(' '),
+  })
   const items = seats.filter(({id}) => conflictedIds.has(id)).map(({name}) => ({text: name, href: null}))
   return items.length > 0
     ? {tone: 'attention', title: t('interest.tied.members'), text: t('interest.tied.recuse'), items}

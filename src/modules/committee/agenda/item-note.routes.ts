@@ -2,19 +2,19 @@ import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {sameText} from '#thai'
-import {type PersonalReader, type Routes, getPageReader} from '#web'
+import {getPageReader, type PersonalReader, type Routes} from '#web'
 import {spaceBeforeAbbreviation} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import {type PrivateNoteInput, privateNoteFields} from './agenda-item.fields.ts'
-import {listAgendaItemPositions, findVisibleAgendaItem, listVisibleAgendaItems} from './agenda-item.store.ts'
+import {findVisibleAgendaItem, listAgendaItemPositions, listVisibleAgendaItems} from './agenda-item.store.ts'
 import {numberAgendaItems} from './agenda-item.ts'
 import {formatSecretDocumentTitle} from './download-name.ts'
-import {lockOwnItemNote, privateItemNotes, findOwnItemNote, listOwnMeetingNotes} from './item-note.store.ts'
+import {findOwnItemNote, listOwnMeetingNotes, lockOwnItemNote, privateItemNotes} from './item-note.store.ts'
 import {decryptItemNote, encryptItemNote} from './item-note.ts'
-import {agendaItemForms, loadRequestedAgendaItem, agendaItemRoute} from './item-reading.ts'
+import {agendaItemForms, agendaItemRoute, loadRequestedAgendaItem} from './item-reading.ts'
 import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
 
 const noteConflict = () => conflict('agenda.note.changedMeanwhile')
@@ -42,11 +42,18 @@ async function writeNote(
   const textSealed = text === null ? null : encryptItemNote(keys, text)
   // A carried-over item has the same note on each of its agendas. A note that differs predates the copying of notes,
   // and is left unchanged.
-  for (const {id} of [...(await listEarlierCarriedItems(tx.db, item)), item, ...(await listLaterCarriedItems(tx.db, itemId))]) {
+  for (const {id} of [
+    ...(await listEarlierCarriedItems(tx.db, item)),
+    item,
+    ...(await listLaterCarriedItems(tx.db, itemId)),
+  ]) {
     const note = await lockOwnItemNote(tx.db, id, accountId)
     if (note && id !== itemId && decryptItemNote(keys, note) !== stored) continue
     if (!note && textSealed)
-      await insertOrRefuse({execute: () => privateItemNotes.add(tx, {itemId: id, accountId, textSealed}, 'written')}, noteConflict)
+      await insertOrRefuse(
+        {execute: () => privateItemNotes.add(tx, {itemId: id, accountId, textSealed}, 'written')},
+        noteConflict,
+      )
     else if (note && textSealed) await privateItemNotes.change(tx, note, {textSealed}, 'written')
     else if (note) await privateItemNotes.remove(tx, note, 'written')
   }
@@ -56,7 +63,9 @@ async function writeNote(
 async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader) {
   const items = await listVisibleAgendaItems(db, ability, row.id)
   const numbers = numberAgendaItems(await listAgendaItemPositions(db, row.id))
-  const byItem = new Map((await listOwnMeetingNotes(db, row.id, actor.accountId ?? '')).map((note) => [note.itemId, note]))
+  const byItem = new Map(
+    (await listOwnMeetingNotes(db, row.id, actor.accountId ?? '')).map((note) => [note.itemId, note]),
+  )
   return {
     ...buildMeetingHeading(row),
     title: `บันทึกส่วนตัว การประชุม${spaceBeforeAbbreviation(row.committeeName)}`,

@@ -1,11 +1,11 @@
 // Helpers shared by all pages of an agenda item.
 import type {Deps} from '#core'
 import {type Message, orNotFound} from '#lib'
-import {type Ctx, redirectAfterChange, formGroup, idParam, type Routes} from '#web'
+import {type Ctx, formGroup, idParam, type Routes, redirectAfterChange} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {requireEditableMeeting, meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {findVisibleAgendaItem} from './agenda-item.store.ts'
 import {agendaItemPath} from './agenda-item.ts'
@@ -20,10 +20,12 @@ async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<MeetingI
 }
 
 /** Loads the meeting and agenda item in the URL, if the user may see them. */
-export const loadRequestedAgendaItem = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await requireVisibleMeeting(ctx, deps))
+export const loadRequestedAgendaItem = async (ctx: Ctx, deps: Deps) =>
+  withItem(ctx, deps, await requireVisibleMeeting(ctx, deps))
 
 /** Loads the meeting and agenda item in the URL, if the user may edit the meeting. */
-export const loadEditableAgendaItem = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await requireEditableMeeting(ctx, deps))
+export const loadEditableAgendaItem = async (ctx: Ctx, deps: Deps) =>
+  withItem(ctx, deps, await requireEditableMeeting(ctx, deps))
 
 /** Loads the meeting and agenda item in the URL for editing, with the state of the sitting. */
 export async function loadItemWithSitting(ctx: Ctx, deps: Deps) {
@@ -55,5 +57,6 @@ export async function redirectToSavedItem(
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   if (await findVisibleAgendaItem(deps.db, ability, item.meetingId, item.id))
     await redirectAfterChange(ctx, location ?? agendaItemPath(item), flash, created)
-  else await redirectAfterChange(ctx, location ?? meetingPath(item.meetingId), {key: 'agenda.said.concernsYou'}, created)
+  else
+    await redirectAfterChange(ctx, location ?? meetingPath(item.meetingId), {key: 'agenda.said.concernsYou'}, created)
 }

@@ -1,17 +1,17 @@
 // The 'go to page' form of a meeting pack. It redirects to the agenda item that contains the page, or explains why it
 // cannot.
 import type {Ability, Deps, Reader} from '#core'
-import {pluckIds, type Message} from '#lib'
+import {type Message, pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
-import {pageHead, type Routes, getPageReader, show} from '#web'
+import {getPageReader, pageHead, type Routes, show} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
-import {listAgendaItemPositions, findVisibleAgendaItem} from './agenda-item.store.ts'
-import {numberAgendaItems, agendaItemPath, agendaItemSubject} from './agenda-item.ts'
+import {findVisibleAgendaItem, listAgendaItemPositions} from './agenda-item.store.ts'
+import {agendaItemPath, agendaItemSubject, numberAgendaItems} from './agenda-item.ts'
 import {loadMinutesLinks} from './minutes-link.store.ts'
 import {wasPageInPack} from './pack-page.store.ts'
-import {goToPageForm, goToPagePath, type PageLabels, enclosurePageAnchor, parseEnteredPageNumber} from './pack-page.ts'
+import {enclosurePageAnchor, goToPageForm, goToPagePath, type PageLabels, parseEnteredPageNumber} from './pack-page.ts'
 
 export function packPageRoutes(router: Routes, deps: Deps): void {
   router.get(goToPagePath(':id'), async (ctx) => {
@@ -43,7 +43,9 @@ async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}:
   if (['cover', 'contents'].some(hasPage)) return `${meetingPath(meetingId)}#agenda`
   const places = await listAgendaItemPositions(db, meetingId)
   const itemIds = pluckIds(places.filter(({state}) => state !== 'withdrawn'))
-  const file = (await filesOfRecords(db, agendaItemSubject, itemIds)).find(({id, replacedBy}) => !replacedBy && hasPage(id))
+  const file = (await filesOfRecords(db, agendaItemSubject, itemIds)).find(
+    ({id, replacedBy}) => !replacedBy && hasPage(id),
+  )
   const itemId = file?.subjectId ?? itemIds.find((id) => hasPage(id) || hasPage(`minutes-${id}`))
   if (!itemId)
     return {key: (await wasPageInPack(db, meetingId, page)) ? 'pack.page.removed' : 'pack.page.unknown', values: {page}}

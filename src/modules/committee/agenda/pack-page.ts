@@ -27,7 +27,10 @@ export const activeItemPageLabels = ({state}: AgendaItemTable, labels: PageLabel
 
 export function itemPackPageRanges(item: AgendaItemTable, all: PageLabels) {
   const labels = activeItemPageLabels(item, all)
-  return {packPages: formatPageRange(labels.get(item.id)), minutesPages: formatPageRange(labels.get(`minutes-${item.id}`))}
+  return {
+    packPages: formatPageRange(labels.get(item.id)),
+    minutesPages: formatPageRange(labels.get(`minutes-${item.id}`)),
+  }
 }
 
 /**

@@ -1,7 +1,7 @@
 import type {Reader, Writer} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
-import {enclosureGapsAfterRemoval, agendaItemSubject} from './agenda-item.ts'
+import {agendaItemSubject, enclosureGapsAfterRemoval} from './agenda-item.ts'
 
 export const agendaItemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -9,7 +9,8 @@ export const agendaItemById = (db: Reader, id: string): Promise<AgendaItemTable>
 /** The items from which this one was carried over, the latest first. */
 export async function listEarlierCarriedItems(db: Reader, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
   const earlier: AgendaItemTable[] = []
-  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await agendaItemById(db, id))
+  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null)
+    earlier.push(await agendaItemById(db, id))
   return earlier
 }
 
@@ -98,7 +99,9 @@ const selectEnclosureToRetry = (db: Reader) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
-    .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject))
+    .innerJoin('file', (on) =>
+      on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject),
+    )
     .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
     .where('meeting.state', 'in', ['draft', 'called', 'open'])
     .where('agendaItem.state', '<>', 'withdrawn')
@@ -114,7 +117,8 @@ export const findNextEnclosureToRetry = (db: Reader) =>
     .executeTakeFirst()
 
 export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
-  (await selectEnclosureToRetry(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0
+  (await selectEnclosureToRetry(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length >
+  0
 
 /**
  * Reserves an enclosure's number, so that the other enclosures keep the numbers that members already have. Call this

@@ -10,7 +10,7 @@ import {agendaItems, listAgendaItemParties} from './agenda-item.store.ts'
 import {isItemOpenToMembers, listUnrecusedMembers, lockMeetingForItemReader} from './item-members.ts'
 import {recusals} from './recusal.store.ts'
 import {isRecusalActive, seatPersonId} from './recusal.ts'
-import {findInterestConflicts} from './recusal-finding.ts'
+import {findInterestConflicts} from './recusal-detection.ts'
 
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
 
@@ -21,10 +21,19 @@ type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
 export async function declareInterest(tx: Tx, on: Item, {ground, note}: {ground: RecusalGround; note: string | null}) {
   const {row, item} = await lockMeetingForItemReader(tx, on)
   const {accountId} = tx.actor
-  const seat = (await listUnrecusedMembers(tx.db, {row, item})).find((each) => accountId && each.accountId === accountId)
+  const seat = (await listUnrecusedMembers(tx.db, {row, item})).find(
+    (each) => accountId && each.accountId === accountId,
+  )
   if (!seat) throw forbidden()
   if (!isItemOpenToMembers({row, item})) throw conflict('declaredInterest.problem.closed')
-  const recusal = {itemId: item.id, memberId: seat.id, personId: seatPersonId(seat), ground, note, declaredBy: accountId}
+  const recusal = {
+    itemId: item.id,
+    memberId: seat.id,
+    personId: seatPersonId(seat),
+    ground,
+    note,
+    declaredBy: accountId,
+  }
   const payload = {unitId: item.unitId, after: {name: seat.name}}
   await recusals.add(tx, {...recusal, way: 'declared', kept: 0}, 'recused', payload)
   await invalidateAllAbilities(tx)

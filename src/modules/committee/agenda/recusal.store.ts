@@ -43,7 +43,10 @@ export async function findPossibleSuperiors(
     .where('official.id', 'in', others)
     .where('leader.positionType', 'in', managementPositionTypes)
     .where((where) =>
-      where.or([where('official.positionType', 'is', null), where('official.positionType', 'not in', managementPositionTypes)]),
+      where.or([
+        where('official.positionType', 'is', null),
+        where('official.positionType', 'not in', managementPositionTypes),
+      ]),
     )
     .execute()
 }

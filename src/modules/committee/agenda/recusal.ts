@@ -26,9 +26,13 @@ export type RecusablePerson = Pick<Seat, 'id' | 'officialId' | 'accountId' | 'na
  * Returns an ID for a person that stays the same across seats: the official's ID, or else the account's, or else the
  * seat's.
  */
-export const seatPersonId = ({officialId, accountId, id}: Omit<RecusablePerson, 'name'>): string => officialId ?? accountId ?? id
+export const seatPersonId = ({officialId, accountId, id}: Omit<RecusablePerson, 'name'>): string =>
+  officialId ?? accountId ?? id
 
-export type InterestConflict = Pick<RecusalTable, 'memberId' | 'personId'> & {ground: RecusalGround; note: string | null}
+export type InterestConflict = Pick<RecusalTable, 'memberId' | 'personId'> & {
+  ground: RecusalGround
+  note: string | null
+}
 
 type Party = Pick<ItemPartyTable, 'officialId' | 'name'>
 

@@ -3,7 +3,7 @@
 // encrypted existing attachments.
 import {type RecordedEvent, type Tx, transact} from '#core'
 import type {Keys} from '#lib'
-import {copyFiles, currentFiles, readFileName, filesOfRecord, sealFiles} from '#services/files'
+import {copyFiles, currentFiles, filesOfRecord, readFileName, sealFiles} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {openCommittees} from '../committee/committee.store.ts'
 import {syncAnswerEnclosures} from '../follow-up/answer-files.ts'
@@ -15,13 +15,13 @@ import {agendaItems} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {carryNotesAndQuestions} from './carry-over.ts'
 import {
-  listPendingCarriedItems,
-  listEarlierCarriedItems,
+  agendaItemById,
   eraseWithdrawnFileNames,
+  findOfferWithFiles,
   hasCarriedAttachments,
   hasWithdrawnFileNames,
-  agendaItemById,
-  findOfferWithFiles,
+  listEarlierCarriedItems,
+  listPendingCarriedItems,
   secretItemIds,
 } from './papers.store.ts'
 
@@ -92,7 +92,8 @@ const handlersByEventType: Record<string, (tx: Tx, keys: Keys, item: AgendaItemT
 export const syncAgendaAttachments =
   ({keys}: {keys: Keys}) =>
   async (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
-    for (const {type, subjectId} of events) await handlersByEventType[type]?.(tx, keys, await agendaItemById(tx.db, subjectId))
+    for (const {type, subjectId} of events)
+      await handlersByEventType[type]?.(tx, keys, await agendaItemById(tx.db, subjectId))
     await tx.flush()
   }
 

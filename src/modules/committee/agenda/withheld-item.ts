@@ -2,11 +2,15 @@
 // their copy of the agenda or minutes is incomplete.
 import {type Ability, can, type Translate} from '#core'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {numberAgendaItems, agendaItemSubject, type AgendaItemPosition} from './agenda-item.ts'
+import {type AgendaItemPosition, agendaItemSubject, numberAgendaItems} from './agenda-item.ts'
 
 export type WithheldAgendaItem = {part: number; number: string}
 
-type Agenda = {row: Pick<MeetingTable, 'committeeId' | 'unitId'>; places: readonly AgendaItemPosition[]; ability: Ability}
+type Agenda = {
+  row: Pick<MeetingTable, 'committeeId' | 'unitId'>
+  places: readonly AgendaItemPosition[]
+  ability: Ability
+}
 
 /**
  * Lists the items that are hidden from the user individually, although the user's role would normally allow reading

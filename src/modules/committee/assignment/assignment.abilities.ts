@@ -1,7 +1,7 @@
 import {type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
 import {listItemsBarredToOwner} from '../ties.store.ts'
 import {listOfficialTaskIds} from './assignment.store.ts'
-import {assignmentHeadRoles, oversightLetterSubject, resolutionTaskSubject, assignmentUnitRoles} from './assignment.ts'
+import {assignmentHeadRoles, assignmentUnitRoles, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
 
 declare module '#core' {
   interface Permissions {

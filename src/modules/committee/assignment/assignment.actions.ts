@@ -3,18 +3,29 @@ import {conflict, orNotFound} from '#lib'
 import {attachUploads, filesOfRecord, removeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {oversightLetters} from '../oversight/letter.store.ts'
-import {resolutionTasks, listResolutionTasks} from '../resolution/resolution.store.ts'
+import {listResolutionTasks, resolutionTasks} from '../resolution/resolution.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import type {AnswerFilesInput, LetterAnswer, TaskAnswer} from './assignment.fields.ts'
 import {findOwnAssignedLetter, findOwnAssignedTask} from './assignment.store.ts'
-import {hasLinkedOwner, isLetterClosed, isTaskClosed, oversightLetterSubject, resolutionTaskKey, resolutionTaskSubject} from './assignment.ts'
+import {
+  hasLinkedOwner,
+  isLetterClosed,
+  isTaskClosed,
+  oversightLetterSubject,
+  resolutionTaskKey,
+  resolutionTaskSubject,
+} from './assignment.ts'
 import {isSameOwner, type TaskOwner} from './owner.ts'
 
 /**
  * Attaches new files to an answer, and removes those marked as attached by mistake.
  * @throws Refusal invalid: an upload is not accepted, or a file to remove does not belong to this answer
  */
-export async function updateAnswerFiles(tx: Tx, owner: Parameters<typeof attachUploads>[2], {files, wrongScans}: AnswerFilesInput) {
+export async function updateAnswerFiles(
+  tx: Tx,
+  owner: Parameters<typeof attachUploads>[2],
+  {files, wrongScans}: AnswerFilesInput,
+) {
   await removeScans(tx, owner.subject, owner.subjectId, {wrongScans, reason: 'แนบไฟล์ผิด'})
   await attachUploads(tx, files, owner)
 }
@@ -28,7 +39,12 @@ export async function removeAnswerFiles(tx: Tx, subject: string, id: string, rea
  * it.
  * @throws Refusal not-found; conflict: the secretary has recorded the outcome, or the task has changed meanwhile
  */
-export async function answerResolutionTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, input: TaskAnswer): Promise<void> {
+export async function answerResolutionTask(
+  tx: Tx,
+  {keys}: Pick<Deps, 'keys'>,
+  id: string,
+  input: TaskAnswer,
+): Promise<void> {
   const task = orNotFound(await findOwnAssignedTask(tx.db, tx.ability, id))
   const row = await resolutionTasks.locked(tx, id, input.version)
   if (isTaskClosed(row)) throw conflict('assignment.problem.recorded')
@@ -49,7 +65,9 @@ export async function answerAssignedLetter(tx: Tx, id: string, input: LetterAnsw
   if (isLetterClosed(row)) throw conflict('assignment.problem.recorded')
   const {unitId} = letter
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
-  await oversightLetters.change(tx, row, {answer: input.answer, answerLetter: input.answerLetter, ...by}, 'answered', {unitId})
+  await oversightLetters.change(tx, row, {answer: input.answer, answerLetter: input.answerLetter, ...by}, 'answered', {
+    unitId,
+  })
   await updateAnswerFiles(tx, {subject: oversightLetterSubject, subjectId: id, unitId}, input)
 }
 
@@ -65,7 +83,8 @@ export async function assignTaskToOwners(tx: Tx, task: NewTask, owners: readonly
   const {resolutionId, committeeId, unitId, itemId, what, dueOn} = task
   for (const owner of owners) {
     const row = rows.find((each) => isSameOwner(each, owner))
-    if (!row) await resolutionTasks.add(tx, {resolutionId, committeeId, unitId, itemId, what, dueOn, ...owner}, 'task-given')
+    if (!row)
+      await resolutionTasks.add(tx, {resolutionId, committeeId, unitId, itemId, what, dueOn, ...owner}, 'task-given')
     else if (owner.groupName ? row.groupName !== owner.groupName : hasLinkedOwner(owner) && !hasLinkedOwner(row))
       await resolutionTasks.change(tx, await resolutionTasks.locked(tx, row.id, null), owner, 'task-corrected')
   }

@@ -41,7 +41,10 @@ export type LetterAnswer = VersionedInput<typeof letterAnswerFields>
 export const sharedTaskFields = {
   what: resolutionTaskFields.what,
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who', optional: true}),
-  agencies: field.custom({kind: 'checkboxes', label: 'assignment.field.agencies', optional: true}, optionalTickedValues()),
+  agencies: field.custom(
+    {kind: 'checkboxes', label: 'assignment.field.agencies', optional: true},
+    optionalTickedValues(),
+  ),
   dueOn: resolutionTaskFields.dueOn,
 }
 export type SharedTask = Omit<Input<typeof sharedTaskFields>, 'agencies'> & {agencies?: readonly string[]}

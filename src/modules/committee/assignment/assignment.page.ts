@@ -49,7 +49,14 @@ const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
 type Link = {text: string; href: string}
 
 /** Builds the notice that shows the secretary whom Mukda reminds of an assignment, or warns that nobody is reminded. */
-function buildReminderNotice(reached: string[], isOwned: boolean, path: string, dueOn: Day | null, links: Link[], t: Translate) {
+function buildReminderNotice(
+  reached: string[],
+  isOwned: boolean,
+  path: string,
+  dueOn: Day | null,
+  links: Link[],
+  t: Translate,
+) {
   if (reached.length === 0) {
     const text = t(isOwned ? 'assignment.reach.noAccount' : 'assignment.reach.noOwner')
     return {tone: 'attention', title: t('assignment.reach.nobody'), text, items: links}
@@ -59,16 +66,26 @@ function buildReminderNotice(reached: string[], isOwned: boolean, path: string, 
   return {tone: 'info', title: null, text, items: [line, ...links]}
 }
 
-export type AssignedTaskPageData = AssignmentAccess & {task: AssignedTask; resolution: {title: string; text: string} | null}
+export type AssignedTaskPageData = AssignmentAccess & {
+  task: AssignedTask
+  resolution: {title: string; text: string} | null
+}
 
 /** Builds the page of an assigned task, `/assignments/tasks/:id`. */
-export function assignedTaskPage({task, resolution, isOwner, readsRecord, reached, files}: AssignedTaskPageData, reader: PageReader) {
+export function assignedTaskPage(
+  {task, resolution, isOwner, readsRecord, reached, files}: AssignedTaskPageData,
+  reader: PageReader,
+) {
   const {t} = reader
   const {id, who, number, year, doneOn, outcome, answeredOn, answeredByName} = task
   const title = t('assignment.task')
   const path = assignedTaskPath(id)
   const isOpen = doneOn === null
-  const correction = {label: t('resolutions.correction.title'), href: `${resolutionTaskPath(id)}/correction`, icon: 'pencil'}
+  const correction = {
+    label: t('resolutions.correction.title'),
+    href: `${resolutionTaskPath(id)}/correction`,
+    icon: 'pencil',
+  }
   const letter = {
     text: t('assignment.reach.write'),
     href: withQuery(`${resolutionLettersPath(task.resolutionId)}/new`, {to: who}),
@@ -113,7 +130,10 @@ export function assignedTaskPage({task, resolution, isOwner, readsRecord, reache
 export type AssignedLetterPageData = AssignmentAccess & {letter: AssignedLetter & LetterDocument}
 
 /** Builds the page of an oversight letter and its answer, `/assignments/letters/:id`. */
-export function assignedLetterPage({letter, isOwner, readsRecord, reached, files}: AssignedLetterPageData, reader: PageReader) {
+export function assignedLetterPage(
+  {letter, isOwner, readsRecord, reached, files}: AssignedLetterPageData,
+  reader: PageReader,
+) {
   const {t} = reader
   const {id, projectName, answeredOn, answeredByName, answerLetter} = letter
   const title = t(letter.visitId ? 'oversight.notice.one' : 'oversight.advice.one')
@@ -132,7 +152,8 @@ export function assignedLetterPage({letter, isOwner, readsRecord, reached, files
     menu: reached
       ? [{label: t('oversight.letterChange.title'), href: edit, icon: 'pencil'}, ...(isOpen ? [] : [withdrawal])]
       : [],
-    reach: reached && isOpen ? buildReminderNotice(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
+    reach:
+      reached && isOpen ? buildReminderNotice(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
     request: {
       heading: t('oversight.field.text'),
       text: letter.text,

@@ -6,7 +6,7 @@ import {listRecipientsByRole} from '#services/dispatch'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, formGroup, type PageReader, type Routes, getPageReader, show} from '#web'
+import {type Ctx, formGroup, getPageReader, type PageReader, type Routes, show} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemById} from '../agenda/papers.store.ts'
 import {hasConfidentialSource} from '../follow-up/follow-up.ts'
@@ -15,40 +15,40 @@ import {withLetterDocument} from '../oversight/letter-document.ts'
 import {canReadLetterAnswers} from '../oversight/oversight.store.ts'
 import {projectSubject} from '../oversight/oversight.ts'
 import {findVisibleResolutionTask} from '../register/register.store.ts'
-import {formatResolutionText} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {answerAssignedLetter, answerResolutionTask} from './assignment.actions.ts'
 import {checkTaskAnswer, letterAnswerFields, taskAnswerFields} from './assignment.fields.ts'
 import {
   type AssignedLetterPageData,
+  type AssignedTaskPageData,
   assignedLetterBadge,
   assignedLetterPage,
-  assignmentCrumbs,
-  type AssignedTaskPageData,
   assignedTaskBadge,
   assignedTaskPage,
+  assignmentCrumbs,
 } from './assignment.page.ts'
 import {
   type AssignedTask,
   accountsOfOfficial,
+  assignedTaskById,
   findOwnAssignedLetter,
-  listOwnAssignedLetters,
   findOwnAssignedTask,
+  findVisibleOversightLetter,
+  listOwnAssignedLetters,
   listOwnAssignedTasks,
   resolutionText,
-  assignedTaskById,
-  findVisibleOversightLetter,
 } from './assignment.store.ts'
 import {
   assignedLetterPath,
   assignedTaskPath,
   assignmentsPath,
+  assignmentUnitRoles,
   isLetterClosed,
   isTaskClosed,
   oversightLetterSubject,
-  truncateToOneLine,
   resolutionTaskSubject,
-  assignmentUnitRoles,
+  truncateToOneLine,
 } from './assignment.ts'
 
 type Person = {accountId: string | null; name: string}
@@ -57,7 +57,11 @@ type Person = {accountId: string | null; name: string}
  * Lists the names of the people who can see an assignment. `find` runs with each person's own permissions, because
  * secrecy or a recusal may hide the assignment.
  */
-async function listNamesWithAccess(deps: Deps, people: readonly Person[], find: (ability: Ability) => Promise<unknown>) {
+async function listNamesWithAccess(
+  deps: Deps,
+  people: readonly Person[],
+  find: (ability: Ability) => Promise<unknown>,
+) {
   const names: string[] = []
   for (const {accountId, name} of people) {
     const actor = await findAccountActor(deps.db, accountId ?? '', deps.clock.today())
@@ -80,7 +84,8 @@ async function listTaskRecipients(deps: Deps, {id, ownerUnitId, ownerOfficialId}
  */
 async function loadVisibleResolution({db}: Deps, task: AssignedTask, readsRecord: boolean, t: Translate) {
   const item = await agendaItemById(db, task.itemId)
-  const isGeneral = item.secrecy === 'open' && !hasConfidentialSource(item) && (await listAgendaItemParties(db, [item.id])).length === 0
+  const isGeneral =
+    item.secrecy === 'open' && !hasConfidentialSource(item) && (await listAgendaItemParties(db, [item.id])).length === 0
   if (!readsRecord && !isGeneral) return null
   return {title: item.title, text: formatResolutionText(await resolutionText(db, task.resolutionId), t)}
 }
@@ -116,12 +121,15 @@ async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate
   const canEdit = can(ability, 'edit', projectSubject, letter) && canReadLetterAnswers(ability, letter.projectId)
   const isAnswerWithheld = !own && !canReadLetterAnswers(ability, letter.projectId)
   const {ownerUnitId} = letter
-  const people = canEdit && ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles, 'governor'], ownerUnitId) : []
+  const people =
+    canEdit && ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles, 'governor'], ownerUnitId) : []
   return {
     letter: await withLetterDocument(deps.db, isAnswerWithheld ? redactLetterAnswer(letter, t) : letter),
     isOwner: own !== undefined,
     readsRecord: inProject !== undefined,
-    reached: canEdit ? await listNamesWithAccess(deps, people, (theirs) => findOwnAssignedLetter(deps.db, theirs, id)) : null,
+    reached: canEdit
+      ? await listNamesWithAccess(deps, people, (theirs) => findOwnAssignedLetter(deps.db, theirs, id))
+      : null,
     files: isAnswerWithheld ? [] : await listFileViews(deps, oversightLetterSubject, id, t),
   }
 }
@@ -135,7 +143,8 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
     messages: 'assignment',
     lead: 'assignment.lead',
     todo: 'assignment.noneTodo',
-    allows: (ability) => canSome(ability, 'answer', resolutionTaskSubject) || canSome(ability, 'answer', oversightLetterSubject),
+    allows: (ability) =>
+      canSome(ability, 'answer', resolutionTaskSubject) || canSome(ability, 'answer', oversightLetterSubject),
     items: (reader) => ownAssignments(deps, reader),
     columns: [
       {label: 'resolution.task.dueOn', arranged: {name: 'dueOn'}, of: (it) => it.dueOn, isDay: true, as: 'nowrap'},
@@ -145,11 +154,21 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, list)
   router.get(assignedTaskPath(':id'), async (ctx) => {
     const reader = getPageReader(ctx, deps)
-    show(ctx, deps, view, assignedTaskPage(await readTask(deps, reader.ability, String(ctx.params.id), reader.t), reader))
+    show(
+      ctx,
+      deps,
+      view,
+      assignedTaskPage(await readTask(deps, reader.ability, String(ctx.params.id), reader.t), reader),
+    )
   })
   router.get(assignedLetterPath(':id'), async (ctx) => {
     const reader = getPageReader(ctx, deps)
-    show(ctx, deps, view, assignedLetterPage(await readLetter(deps, reader.ability, String(ctx.params.id), reader.t), reader))
+    show(
+      ctx,
+      deps,
+      view,
+      assignedLetterPage(await readLetter(deps, reader.ability, String(ctx.params.id), reader.t), reader),
+    )
   })
   answerRoutes(router, deps)
 }
@@ -163,7 +182,9 @@ function answerRoutes(router: Routes, deps: Deps): void {
       if (isTaskClosed(task)) throw conflict('assignment.problem.recorded')
     },
     fields: taskAnswerFields,
-    widgets: async ({id}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, resolutionTaskSubject, id, t))}),
+    widgets: async ({id}, t) => ({
+      wrongScans: buildScanOptions(await listFileViews(deps, resolutionTaskSubject, id, t)),
+    }),
     values: ({doneOn, outcome}) => ({doneOn, outcome, state: doneOn ? 'done' : outcome && 'underway'}),
     version: (task) => task.version,
     page: ({id, what}) => ({lead: truncateToOneLine(what, 400), back: assignedTaskPath(id)}),
@@ -178,7 +199,9 @@ function answerRoutes(router: Routes, deps: Deps): void {
       if (isLetterClosed(letter)) throw conflict('assignment.problem.recorded')
     },
     fields: letterAnswerFields,
-    widgets: async ({id}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, oversightLetterSubject, id, t))}),
+    widgets: async ({id}, t) => ({
+      wrongScans: buildScanOptions(await listFileViews(deps, oversightLetterSubject, id, t)),
+    }),
     values: ({answer, answerLetter}) => ({answer, answerLetter}),
     version: (letter) => letter.version,
     page: ({id, letter, projectName}) => ({lead: `${letter} · ${projectName}`, back: assignedLetterPath(id)}),

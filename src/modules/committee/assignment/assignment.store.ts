@@ -84,7 +84,8 @@ const openTasksQuery = cachedQuery((db: Reader, reach: TaskAccess) =>
   withMeetingColumns(ownedTasks(db, reach)).where('resolutionTask.doneOn', 'is', null).orderBy('resolutionTask.id'),
 )
 
-export const listOwnOpenTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> => openTasksQuery(db, taskAccessConditions(ability))
+export const listOwnOpenTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> =>
+  openTasksQuery(db, taskAccessConditions(ability))
 
 const allLetters = (db: Reader) =>
   db
@@ -110,7 +111,11 @@ export const findOwnAssignedLetter = (db: Reader, ability: Ability, id: string) 
 export type AssignedLetter = NonNullable<Awaited<ReturnType<typeof findOwnAssignedLetter>>>
 
 /** Finds an oversight letter if the user may read its project. */
-export const findVisibleOversightLetter = (db: Reader, ability: Ability, id: string): Promise<AssignedLetter | undefined> =>
+export const findVisibleOversightLetter = (
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<AssignedLetter | undefined> =>
   lettersWhere(db, inPermittedProjects(ability, 'read')).where('oversightLetter.id', '=', id).executeTakeFirst()
 
 export const listOwnAssignedLetters = (db: Reader, ability: Ability, limit: number): Promise<AssignedLetter[]> =>
@@ -167,7 +172,10 @@ export const assignmentRecords: Record<string, RecordKind> = {
         ? allLetters(db)
             .select('oversightLetter.id')
             .where((where) =>
-              where.or([addressedToUser(ability), where.and([inPermittedProjects(ability, 'read'), inPermittedProjects(ability, 'follow')])]),
+              where.or([
+                addressedToUser(ability),
+                where.and([inPermittedProjects(ability, 'read'), inPermittedProjects(ability, 'follow')]),
+              ]),
             )
         : null,
   },

@@ -6,10 +6,16 @@ import {
   type AssignedLetter,
   type AssignedTask,
   listLettersAwaitingAnswer,
-  listOwnUnansweredLetters,
   listOwnOpenTasks,
+  listOwnUnansweredLetters,
 } from './assignment.store.ts'
-import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, truncateToOneLine, resolutionTaskSubject} from './assignment.ts'
+import {
+  assignedLetterPath,
+  assignedTaskPath,
+  oversightLetterSubject,
+  resolutionTaskSubject,
+  truncateToOneLine,
+} from './assignment.ts'
 
 function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: AssignedTask): Task {
   const secret = secrecy !== 'open'

@@ -47,4 +47,8 @@ export const listTaskOwnerNames = (rows: readonly Pick<ResolutionTaskTable, 'who
 
 /** Groups rows into tasks. Each task is its first row, with all owners' names in `who` and all its rows in `rows`. */
 export const groupResolutionTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
-  [...Map.groupBy(all, resolutionTaskKey).values()].map((rows) => ({...rows[0]!, who: listTaskOwnerNames(rows).join(', '), rows}))
+  [...Map.groupBy(all, resolutionTaskKey).values()].map((rows) => ({
+    ...rows[0]!,
+    who: listTaskOwnerNames(rows).join(', '),
+    rows,
+  }))

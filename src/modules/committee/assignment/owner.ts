@@ -1,9 +1,15 @@
 // Resolves the owner name entered for a task to a unit or an official.
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
-import {loadUnitDirectoryOnDate, findOfficialsByName, provinceOfUnit, toImportUnits, unitVocabularies} from '#modules/personnel'
+import {
+  findOfficialsByName,
+  loadUnitDirectoryOnDate,
+  provinceOfUnit,
+  toImportUnits,
+  unitVocabularies,
+} from '#modules/personnel'
 import {problemAt} from '#web/fields'
-import {hasLinkedOwner, type TaskOwnerIds, listTaskOwnerNames} from './assignment.ts'
+import {hasLinkedOwner, listTaskOwnerNames, type TaskOwnerIds} from './assignment.ts'
 
 /** Lists the open units in the same province as `unitId`, except the province itself. */
 export async function listOpenProvinceUnits(db: Reader, unitId: string) {

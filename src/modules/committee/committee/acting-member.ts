@@ -1,7 +1,7 @@
 // Determines on whose behalf a form is submitted. Members act for themselves, and the secretary can act for any member
 // who submitted something on paper.
 import type {Actor} from '#core'
-import {forbidden, pluckIds, invalidField, type Problem} from '#lib'
+import {forbidden, invalidField, type Problem, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {field} from '#web'
 import {choice} from '#web/fields'
@@ -12,7 +12,11 @@ type Member = {id: string; name: string; accountId: string | null; counts: boole
 export type ActingMembers = {members: readonly Member[]; isSecretary: boolean}
 
 /** Returns the members on whose behalf the user may act, or null if the user is neither the secretary nor a member. */
-export function findActingMembers(seats: readonly Member[], {accountId}: Actor, isSecretary: boolean): ActingMembers | null {
+export function findActingMembers(
+  seats: readonly Member[],
+  {accountId}: Actor,
+  isSecretary: boolean,
+): ActingMembers | null {
   const members = seats.filter((seat) => seat.counts && (isSecretary || (accountId && seat.accountId === accountId)))
   return isSecretary || members.length > 0 ? {members, isSecretary} : null
 }

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {buildOfficeAuthority} from '#services/approvals'
-import type {SigningPolicy, RecordingContext} from '#services/from-paper'
+import type {RecordingContext, SigningPolicy} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listCommitteeMembersOn} from './member.store.ts'
 
@@ -17,7 +17,11 @@ export const chairPower = (typing: RecordingContext, committeeIds: string[], uni
     const members = seats
       .flatMap((seat) => (seat.counted ? [seat, seat.standIn ?? []].flat() : []))
       .map(({name, accountId, officialId}) => ({id: accountId ?? officialId, name: name ?? '', accountId, officialId}))
-    const executives = buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: 'meeting-held'})
+    const executives = buildOfficeAuthority(typing, {
+      offices: ['governor', 'deputy-governor'],
+      unitId,
+      matter: 'meeting-held',
+    })
     return [...members, ...(await executives.holders(day))]
   },
 })

@@ -8,7 +8,11 @@ import {committees} from './committee.store.ts'
 import {committeeKinds} from './committee-kind.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
 
-export const committeeLetterField = field.text(255, {label: 'committee.letter', help: 'committee.letterHelp', optional: true})
+export const committeeLetterField = field.text(255, {
+  label: 'committee.letter',
+  help: 'committee.letterHelp',
+  optional: true,
+})
 export const committeeReasonField = field.textarea(2000, {label: 'committee.reason'})
 
 export const committeeDetailFields = {

@@ -1,16 +1,16 @@
 import {can, canSome} from '#core'
 import {readJson} from '#lib'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
-import {committeeKinds, committeeKindName} from './committee-kind.ts'
+import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import type {SeatWithHolder} from './member.store.ts'
 import {deriveSeating, isSeatOccupiedOn} from './member.ts'
 import {type CommitteeDetails, countVacantSeats} from './read-committee.ts'
-import type {SeatWarning, SeatCount} from './standing.ts'
+import type {SeatCount, SeatWarning} from './seat-status.ts'
 
 /** The date for which the page shows the members. `typed` is the user's input, and `problem` its validation error. */
 export type CommitteeAsOfParams = {
@@ -42,7 +42,10 @@ export function committeePage(
   const coming = seats.filter((seat) => seat.fromDay > params.day)
   return {
     ...pageHead(row.name, {label: t('committee.many'), href: committeesPath}),
-    lead: t('committee.lead', {kind: committeeKindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
+    lead: t('committee.lead', {
+      kind: committeeKindName(row.kind, lang),
+      count: members.filter(({counted}) => counted).length,
+    }),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
     add: keeps ? `${path}/members/new` : null,
     planMeeting: keeps ? `/meetings/new?committee=${row.id}` : null,
@@ -58,7 +61,9 @@ export function committeePage(
         : [],
     past: isNow ? null : {day: params.day, back: path},
     warnings:
-      isNow && row.closedOn === null ? warnings.map((warning) => buildWarningCallout(warning, keeps ? path : null, reader)) : [],
+      isNow && row.closedOn === null
+        ? warnings.map((warning) => buildWarningCallout(warning, keeps ? path : null, reader))
+        : [],
     groups: counts.map((count) => buildCapacityGroup(count, keeps ? path : null, reader)),
     members: members.map((member) => buildMemberRow(member, read, keeps ? path : null, reader)),
     law: {
@@ -127,7 +132,12 @@ function buildCapacityGroup(count: SeatCount, keeps: string | null, {t}: PageRea
   }
 }
 
-function buildMemberRow(member: SeatWithHolder, {seats}: CommitteeDetails, keeps: string | null, {today, t}: PageReader) {
+function buildMemberRow(
+  member: SeatWithHolder,
+  {seats}: CommitteeDetails,
+  keeps: string | null,
+  {today, t}: PageReader,
+) {
   const seat = seats.find(({id}) => id === member.id) as CommitteeMemberTable
   const fields = seat.fields === null ? [] : readJson(seat.fields)
   const own = keeps ? `${keeps}/members/${seat.id}` : null

@@ -4,21 +4,21 @@ import {isGroup, unitDirectory} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {type Ctx, correctionReason, formGroup, getPageReader, idParam, loadRecordPanels, type Routes, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {
   changeCommittee,
   closeCommittee,
   committeeClosureFields,
-  establishCommittee,
   committeeDetailFields,
+  establishCommittee,
   newCommitteeFields,
   reopenCommittee,
 } from './committee.actions.ts'
-import {committeePage, committeesPage, type CommitteeAsOfParams} from './committee.page.ts'
+import {type CommitteeAsOfParams, committeePage, committeesPage} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
-import {committeeKinds, committeeKindName} from './committee-kind.ts'
+import {committeeKindName, committeeKinds} from './committee-kind.ts'
 import {readCommittees} from './read-committee.ts'
 
 const committeeRoute = `${committeesPath}/:id`

@@ -10,7 +10,7 @@ import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
 import {filterCivilServantIds} from './member-record.store.ts'
 import {committeeResolvingForm} from './resolving-forms.ts'
-import {findLastEndedTerm, loadTermRules, countConsecutiveTerms, termYears, listSeatVacancies} from './standing.ts'
+import {countConsecutiveTerms, findLastEndedTerm, listSeatVacancies, loadTermRules, termYears} from './seat-status.ts'
 import {successionOccurrences} from './successions.ts'
 
 /** The committee types that the compliance rules distinguish. Types without their own law count as `other`. */

@@ -1,4 +1,13 @@
-import {type Ability, cachedQuery, can, entity, columnMatchesSearch, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  can,
+  columnMatchesSearch,
+  entity,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import type {CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 

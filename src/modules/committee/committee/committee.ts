@@ -28,7 +28,8 @@ export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
 export const spaceBeforeAbbreviation = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
 
 /** Returns the name of a committee's secretariat, which is printed at the foot of its letters. */
-export const formatSecretariatName = (committeeName: string): string => `ฝ่ายเลขานุการ${spaceBeforeAbbreviation(committeeName)}`
+export const formatSecretariatName = (committeeName: string): string =>
+  `ฝ่ายเลขานุการ${spaceBeforeAbbreviation(committeeName)}`
 
 /** Whether a committee has not been closed by `day`. `closedOn` is the first day on which it no longer exists. */
 export const isCommitteeOpenOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>

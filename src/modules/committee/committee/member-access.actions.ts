@@ -6,10 +6,15 @@ import {endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
 import {openCommittees} from './committee.store.ts'
-import {syncSeatAccessJob, isCommitteeOpenOn} from './committee.ts'
+import {isCommitteeOpenOn, syncSeatAccessJob} from './committee.ts'
 import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
 import {deriveSeating} from './member.ts'
-import {committeeMembers, listOfficialsWithSeatAccess, filterOpenAccountIds, setSeatAccess} from './member-record.store.ts'
+import {
+  committeeMembers,
+  filterOpenAccountIds,
+  listOfficialsWithSeatAccess,
+  setSeatAccess,
+} from './member-record.store.ts'
 
 const role = 'committee-member'
 

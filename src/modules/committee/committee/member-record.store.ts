@@ -2,7 +2,7 @@
 
 import {sql} from 'kysely'
 import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
-import {matchesCurrentOfficialText, leftService} from '#modules/personnel'
+import {leftService, matchesCurrentOfficialText} from '#modules/personnel'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {searchText} from '#thai'

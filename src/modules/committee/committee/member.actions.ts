@@ -11,10 +11,15 @@ import {lockEditableCommittee} from './committee.actions.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {type Seating, findExOfficioOffice, isSeatOccupiedOn} from './member.ts'
+import {findExOfficioOffice, isSeatOccupiedOn, type Seating} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
-import {deleteMemberReplies, findFirstAttendedMeeting, committeeMembers, findSeatCandidate} from './member-record.store.ts'
-import {termEnd} from './standing.ts'
+import {
+  committeeMembers,
+  deleteMemberReplies,
+  findFirstAttendedMeeting,
+  findSeatCandidate,
+} from './member-record.store.ts'
+import {termEnd} from './seat-status.ts'
 
 type SeatHolder = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'office' | 'name' | 'post' | 'accountId'> & {
   ministry: string | null
@@ -42,7 +47,9 @@ async function resolveSeatHolder(tx: Tx, {way}: Seating, input: NewMember): Prom
   const post = await findPermittedPosition(tx.db, tx.ability, 'seat', input.positionId ?? '')
   // The value can also be an official's ID, because the form lists people by name if their position is not in the
   // position register.
-  return post ? {...emptyHolder, positionId: post.id, name: post.title} : resolveOfficial(tx, 'positionId', input.positionId)
+  return post
+    ? {...emptyHolder, positionId: post.id, name: post.title}
+    : resolveOfficial(tx, 'positionId', input.positionId)
 }
 
 async function resolveOfficial(tx: Tx, field: string, id: string | null | undefined): Promise<SeatHolder> {
@@ -85,7 +92,9 @@ export async function appointCommitteeMember(tx: Tx, id: string, seating: Seatin
   const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === seating.capacity)
   if (input.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
   if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
-  const sitting = seats.filter((seat) => seat.id !== before?.id && (isSeatOccupiedOn(seat, fromDay) || seat.fromDay > fromDay))
+  const sitting = seats.filter(
+    (seat) => seat.id !== before?.id && (isSeatOccupiedOn(seat, fromDay) || seat.fromDay > fromDay),
+  )
   const field = {official: 'officialId', post: 'positionId', person: 'name'}[seating.way]
   if (sitting.some((seat) => isSameHolder(seat, who))) throw invalidField(field, 'committee.problem.memberAlready')
   if (seating.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
@@ -103,7 +112,10 @@ export async function appointCommitteeMember(tx: Tx, id: string, seating: Seatin
     toDay: input.toDay ?? defaultTermEnd(committee, seating, before, fromDay),
   }
   if (before) await endPredecessor(tx, await committeeMembers.locked(tx, before.id, null), fromDay)
-  await committeeMembers.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
+  await committeeMembers.add(tx, row, 'named', {
+    unitId: committee.unitId,
+    ...(before && {after: {replaces: before.name}}),
+  })
   await syncCommitteeAccess(tx, committee)
 }
 
@@ -241,7 +253,13 @@ export const memberWithdrawal = committeeMembers.withdrawal({
     if (successor) await committeeMembers.update(tx, successor, {replacesId: seat.replacesId})
     await deleteMemberReplies(tx.db, seat.id)
     const payload = {unitId: committee.unitId, before: {member: seat.name}, reason}
-    await committeeMembers.change(tx, seat, {endedOn: seat.fromDay, endedReason: reason, replacesId: null}, 'withdrawn', payload)
+    await committeeMembers.change(
+      tx,
+      seat,
+      {endedOn: seat.fromDay, endedReason: reason, replacesId: null},
+      'withdrawn',
+      payload,
+    )
     await syncCommitteeAccess(tx, committee)
   },
 })
@@ -261,7 +279,9 @@ export const membershipEndWithdrawal = committeeMembers.withdrawal({
       (other) => other.endedOn === null || other.endedOn > endedOn,
     )
     const isInTheWay = (other: CommitteeMemberTable) =>
-      other.replacesId === seat.id || isSameHolder(other, seat) || (seat.capacity === 'chair' && other.capacity === 'chair')
+      other.replacesId === seat.id ||
+      isSameHolder(other, seat) ||
+      (seat.capacity === 'chair' && other.capacity === 'chair')
     if (later.some(isInTheWay)) throw conflict('committee.problem.filledSince')
     const payload = {unitId: committee.unitId, after: {member: seat.name}, reason}
     await committeeMembers.change(tx, seat, {endedOn: null, endedReason: null}, 'resumed', payload)

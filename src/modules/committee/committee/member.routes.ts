@@ -7,40 +7,57 @@ import {
   type Ctx,
   formGroup,
   formModel,
+  getPageReader,
   loadEntry,
   type Option,
   pageHead,
   type Routes,
-  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {memberImportTableForm, maxImportedMembers} from '../from-paper/member-import.actions.ts'
+import {maxImportedMembers, memberImportTableForm} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {loadEditableCommittee, trimQueryParam} from './committee.routes.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
 import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
 import {
+  appointCommitteeMember,
   changeMember,
+  describePredecessorEnd,
   endCommitteeMembership,
   membershipEndWithdrawal,
   memberWithdrawal,
-  appointCommitteeMember,
-  describePredecessorEnd,
   renewMember,
 } from './member.actions.ts'
-import {validateMemberTerm, adaptMemberDetailFields, membershipEndFields, memberChangeFields, newMemberFields, termRenewalFields} from './member.fields.ts'
+import {
+  adaptMemberDetailFields,
+  memberChangeFields,
+  membershipEndFields,
+  newMemberFields,
+  termRenewalFields,
+  validateMemberTerm,
+} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {memberSources, type Seating, exOfficioOffices, parseSeating, deriveSeating} from './member.ts'
-import {findMemberUsername, searchSeatCandidates, findSeatCandidate, searchSeatCandidatesByTitle} from './member-record.store.ts'
-
+import {deriveSeating, exOfficioOffices, memberSources, parseSeating, type Seating} from './member.ts'
+import {
+  findMemberUsername,
+  findSeatCandidate,
+  searchSeatCandidates,
+  searchSeatCandidatesByTitle,
+} from './member-record.store.ts'
 
 /**
  * The state of the two-step form that appoints a member. The first step asks for the capacity and how the seat is
  * filled, and the second for the person and details. `capacity`, `q` and `replacesId` come from the query string or the
  * rejected form.
  */
-type AppointmentState = {committee: CommitteeTable; kind: CommitteeKindVersion; capacity: unknown; q: string; replacesId: string}
+type AppointmentState = {
+  committee: CommitteeTable
+  kind: CommitteeKindVersion
+  capacity: unknown
+  q: string
+  replacesId: string
+}
 
 const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/new`
 
@@ -131,7 +148,10 @@ async function searchPositionOptions(db: Reader, {ability, today, t}: SearchCont
   for (const row of people) {
     const value = row.positionId ?? row.id
     if (inOffice.has(row.id) || options.some((option) => option.value === value)) continue
-    options.push({value, label: row.positionId ? candidateLabel(row) : t('committee.byName', {who: candidateLabel(row)})})
+    options.push({
+      value,
+      label: row.positionId ? candidateLabel(row) : t('committee.byName', {who: candidateLabel(row)}),
+    })
   }
   return options
 }
@@ -166,7 +186,9 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     view: 'committee/member/form',
     async model(record, {page}, ctx) {
       const t = translatorFor(ctx)
-      return record.seating ? {...(await page()), ...secondStepHeader(record, record.seating, t)} : seatingPage(record, t)
+      return record.seating
+        ? {...(await page()), ...secondStepHeader(record, record.seating, t)}
+        : seatingPage(record, t)
     },
     check(input, {seating}) {
       // The other fields cannot be validated without the first step's choices.
@@ -185,11 +207,17 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       const {columns} = memberImportTableForm(committeeRequirementsOn(committee.kind, deps.clock.today()))
       return {columns: columns.map(({heading}) => heading).join(', ')}
     },
-    ...buildImportFormOptions(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
+    ...buildImportFormOptions(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({
+      committee: committee.id,
+    })),
   })
   router.get(`${members}/import/example.xlsx`, async (ctx) => {
     const {kind} = await loadEditableCommittee(ctx, deps)
-    await sendExampleWorkbook(ctx, 'committee.import.file', memberImportTableForm(committeeRequirementsOn(kind, deps.clock.today())).columns)
+    await sendExampleWorkbook(
+      ctx,
+      'committee.import.file',
+      memberImportTableForm(committeeRequirementsOn(kind, deps.clock.today())).columns,
+    )
   })
   seatRoutes(router, deps)
 }
@@ -212,7 +240,8 @@ function seatRoutes(router: Routes, deps: Deps): void {
   form('memberChange', {
     ...ofSeat('memberChange', 'change'),
     fields: memberChangeFields,
-    adapt: ({kind, entry: seat}) => adaptMemberDetailFields(deriveSeating(seat), committeeRequirementsOn(kind, deps.clock.today())),
+    adapt: ({kind, entry: seat}) =>
+      adaptMemberDetailFields(deriveSeating(seat), committeeRequirementsOn(kind, deps.clock.today())),
     merges: true,
     values: async ({entry: seat}) => ({
       ...seat,

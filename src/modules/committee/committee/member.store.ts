@@ -2,12 +2,18 @@
 
 import {sql} from 'kysely'
 import {cached, cachedQuery, inBatches, type Reader} from '#core'
-import {findDepartureDate, officeHolders, type PostOnDay, loadPositionHoldersOnDate, loadServiceTimelines} from '#modules/personnel'
+import {
+  findDepartureDate,
+  loadPositionHoldersOnDate,
+  loadServiceTimelines,
+  officeHolders,
+  type PostOnDay,
+} from '#modules/personnel'
 import {listGrantsHeldOn, wasAccountOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {compareSeats, countsAsMember, officeCapacities, findExOfficioOffice, isSeatOccupiedOn} from './member.ts'
+import {compareSeats, countsAsMember, findExOfficioOffice, isSeatOccupiedOn, officeCapacities} from './member.ts'
 
 /**
  * A seat with its holder on a date. `name` is null if the position is vacant and nobody acts in it. `counted` is true
@@ -75,17 +81,27 @@ export const listCommitteeSeats = cached(async (db, committeeIds: readonly strin
  * All seats of these committees with their holders on a day, in the order of seats. The number of queries does not grow
  * with the number of committees.
  */
-export const listCommitteeMembersOn = cached(async (db, committeeIds: readonly string[], day: Day): Promise<SeatWithHolder[]> => {
-  const seats = (await listCommitteeSeats(db, committeeIds)).filter((seat) => isSeatOccupiedOn(seat, day))
-  return resolveSeatHolders(db, seats, day)
-})
+export const listCommitteeMembersOn = cached(
+  async (db, committeeIds: readonly string[], day: Day): Promise<SeatWithHolder[]> => {
+    const seats = (await listCommitteeSeats(db, committeeIds)).filter((seat) => isSeatOccupiedOn(seat, day))
+    return resolveSeatHolders(db, seats, day)
+  },
+)
 
 /** Resolves the holders of already loaded seats on a date. */
 export async function resolveSeatHolders(db: Reader, seats: readonly SeatRow[], day: Day): Promise<SeatWithHolder[]> {
-  const posts = await loadPositionHoldersOnDate(db, [...new Set(seats.flatMap(({positionId}) => positionId ?? []))], day)
+  const posts = await loadPositionHoldersOnDate(
+    db,
+    [...new Set(seats.flatMap(({positionId}) => positionId ?? []))],
+    day,
+  )
   const provinceIds = [...new Set(seats.flatMap(({office, provinceId}) => (office === 'governor' ? provinceId : [])))]
   const governors = await loadGovernorAccounts(db, provinceIds, day)
-  const acting = await loadActingHeadAccounts(db, [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)], day)
+  const acting = await loadActingHeadAccounts(
+    db,
+    [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)],
+    day,
+  )
   const offices = await loadOfficeHolders(
     db,
     seats.filter(({office, provinceId}) => office !== 'governor' || !governors.has(provinceId)),
@@ -173,7 +189,11 @@ async function loadOfficeHolders(db: Reader, seats: readonly SeatRow[], day: Day
 }
 
 /** Loads the governor's account ID for each province. If two accounts have the role, the later assignment wins. */
-async function loadGovernorAccounts(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
+async function loadGovernorAccounts(
+  db: Reader,
+  provinceIds: readonly string[],
+  day: Day,
+): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
   const rows = (await listGrantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
   return new Map(rows.flatMap(({scopeId, accountId}) => (scopeId ? [[scopeId, accountId] as const] : [])))

@@ -37,15 +37,18 @@ export const officeCapacities = ['chair', 'vice-chair', 'elected', 'member', 'me
  * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is
  * ended.
  */
-export const isSeatOccupiedOn = ({fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>, day: Day): boolean =>
-  fromDay <= day && (endedOn === null || endedOn > day)
+export const isSeatOccupiedOn = (
+  {fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>,
+  day: Day,
+): boolean => fromDay <= day && (endedOn === null || endedOn > day)
 
 const capacityRank = (capacity: string): number => capacities.indexOf(capacity as Capacity)
 
 export const compareSeats = (
   a: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
   b: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
-): number => capacityRank(a.capacity) - capacityRank(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
+): number =>
+  capacityRank(a.capacity) - capacityRank(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
 
 /**
  * The ways to fill a seat: with an official from the register, with the holder of a position, or with an external
@@ -63,13 +66,17 @@ export const exOfficioOffices = [
   {office: 'head-of-office', name: 'หัวหน้าสำนักงานจังหวัด'},
 ] as const
 
-export const findExOfficioOffice = (value: string | null | undefined) => exOfficioOffices.find(({office}) => office === value)
+export const findExOfficioOffice = (value: string | null | undefined) =>
+  exOfficioOffices.find(({office}) => office === value)
 
 /** How a seat is filled. */
 export type Seating = {way: MemberSource; capacity: string}
 
 /** Parses how a seat is filled and its capacity from form input. Returns null unless both are valid. */
-export function parseSeating(input: Record<string, unknown>, {seats}: Pick<CommitteeKindVersion, 'seats'>): Seating | null {
+export function parseSeating(
+  input: Record<string, unknown>,
+  {seats}: Pick<CommitteeKindVersion, 'seats'>,
+): Seating | null {
   const source = memberSources.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
   return source && seat ? {way: source, capacity: seat.capacity} : null

@@ -5,9 +5,16 @@ import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
-import {type SeatWithHolder, resolveSeatHolders, listCommitteeSeats} from './member.store.ts'
+import {listCommitteeSeats, resolveSeatHolders, type SeatWithHolder} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
-import {countSeatsByCapacity, type SeatWarning, listSeatWarnings, type SeatCount, type TermRules, loadTermRules} from './standing.ts'
+import {
+  countSeatsByCapacity,
+  listSeatWarnings,
+  loadTermRules,
+  type SeatCount,
+  type SeatWarning,
+  type TermRules,
+} from './seat-status.ts'
 
 export type CommitteeDetails = {
   row: CommitteeTable
@@ -21,7 +28,11 @@ export type CommitteeDetails = {
 }
 
 /** Reads these committees as they stood on a day. */
-export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeDetails[]> {
+export async function readCommittees(
+  deps: Deps,
+  rows: readonly CommitteeTable[],
+  day: Day,
+): Promise<CommitteeDetails[]> {
   const {db} = deps
   const seats = await listCommitteeSeats(db, pluckIds(rows))
   const members = await resolveSeatHolders(

@@ -1,14 +1,14 @@
 // Finds the form that resolves a compliance result about a committee's members.
 import {rowById} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
 import {filterCivilServantIds} from './member-record.store.ts'
-import {countSeatsByCapacity, renewalRule, countConsecutiveTerms, termYears, vacancyRule} from './standing.ts'
-import {membersOfTerm, seatRenewalDate, findSeatSuccessor} from './successions.ts'
+import {countConsecutiveTerms, countSeatsByCapacity, renewalRule, termYears, vacancyRule} from './seat-status.ts'
+import {findSeatSuccessor, membersOfTerm, seatRenewalDate} from './successions.ts'
 
 const appointmentForm = (committeeId: string, capacity: string) =>
   `${committeePath(committeeId)}/members/new?capacity=${capacity}`
@@ -29,7 +29,10 @@ function successionForm(seats: Seat[], {ruleId, occurrence}: ResolvingFormContex
   const isVacancy = ruleId === vacancyRule
   const former = isVacancy ? seats.filter(({id}) => id === occurrence) : membersOfTerm(seats, occurrence)
   const unfilled = former.find((seat) => !(isVacancy ? findSeatSuccessor(seat, seats) : seatRenewalDate(seat, seats)))
-  return successorForm(unfilled) ?? seatForm(newest(former.flatMap((seat) => findSeatSuccessor(seat, seats) ?? [])), 'change')
+  return (
+    successorForm(unfilled) ??
+    seatForm(newest(former.flatMap((seat) => findSeatSuccessor(seat, seats) ?? [])), 'change')
+  )
 }
 
 const countedCapacities: Record<string, string> = {
@@ -95,7 +98,11 @@ async function compositionForm(
   }
 }
 
-export async function committeeResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function committeeResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, ruleId} = context
   const committee = await rowById(deps.db, 'committee', id)
   if (!committee || committee.closedOn !== null) return null

@@ -2,7 +2,7 @@
 import type {Occurrence} from '#core/rules'
 import {type Day, daysBetween, formatDay} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {renewalRule, type SeatTerm, type TermRules, vacancyRule} from './standing.ts'
+import {renewalRule, type SeatTerm, type TermRules, vacancyRule} from './seat-status.ts'
 
 type Seat = SeatTerm & Pick<CommitteeMemberTable, 'endedReason'>
 

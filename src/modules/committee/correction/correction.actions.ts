@@ -1,32 +1,37 @@
 import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {bangkokInstant, bangkokDateTime} from '#thai'
+import {bangkokDateTime, bangkokInstant} from '#thai'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {renumberMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {removeResolutionWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {agendaTemplate} from '../meeting/agenda.paper.ts'
 import {invitationTemplate} from '../meeting/invitation.paper.ts'
-import {type MeetingRow, findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
-import {isMeetingFromPaper, isActualEventTime} from '../meeting/meeting.ts'
+import {findMeetingByNumber, type MeetingRow, meetings} from '../meeting/meeting.store.ts'
+import {isActualEventTime, isMeetingFromPaper} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
-import {validateResolutionWording} from '../resolution/decided.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {listResolutionBallots, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {toVotesByMember, tallyVote} from '../resolution/vote.ts'
+import {validateResolutionWording} from '../resolution/resolution-wording.ts'
+import {tallyVote, toVotesByMember} from '../resolution/vote.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
 import {conflictWithValues, lockMeetingRoom} from '../room/room.actions.ts'
-import {calculateRoomQuorum, statedAbsentees, listClosedItemParticipants} from '../room/sitting.ts'
+import {calculateRoomQuorum, listClosedItemParticipants, statedAbsentees} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
-import type {ElectronicControlsInput, MeetingNumberInput, MeetingRecordInput, VoteCorrection} from './correction.fields.ts'
-import {findConfirmedMinutes, isResolutionCitedInOrder, replaceBallots, replaceAttendance} from './correction.store.ts'
+import type {
+  ElectronicControlsInput,
+  MeetingNumberInput,
+  MeetingRecordInput,
+  VoteCorrection,
+} from './correction.fields.ts'
+import {findConfirmedMinutes, isResolutionCitedInOrder, replaceAttendance, replaceBallots} from './correction.store.ts'
 import {isInsideTimeRange, rescaleMeetingTime} from './correction.ts'
 import {recountConflicts} from './item-correction.actions.ts'
 
@@ -129,7 +134,11 @@ export const meetingRecordCorrection = meetings.correction({
   },
 })
 
-const buildAttendanceRow = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; to: string}): AttendanceTable => ({
+const buildAttendanceRow = (
+  {id}: MeetingRow,
+  memberId: string,
+  {from, to}: {from: string; to: string},
+): AttendanceTable => ({
   id: newId(),
   meetingId: id,
   memberId,
@@ -175,7 +184,8 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Cor
   const named = (await listResolutionBallots(tx.db, resolution.id)).filter(
     ({memberId, reason}) => present.includes(memberId) && reason !== null && input.way !== 'assent',
   )
-  const choices = input.way === 'by-name' ? toVotesByMember(input) : new Map(named.map((it) => [it.memberId, it.choice]))
+  const choices =
+    input.way === 'by-name' ? toVotesByMember(input) : new Map(named.map((it) => [it.memberId, it.choice]))
   await replaceBallots(tx.db, resolution.id, choices)
   await agendaItems.update(tx, item, {resolution: input.text})
   await indexResolutionTexts(tx.db, resolution.resolvedOn, [input.text, input.instead ?? ''])
@@ -213,7 +223,6 @@ export const electronicControlsCorrection = meetings.correction({
   apply: (tx, row, {controls, reason}: ElectronicControlsInput) =>
     meetings.change(tx, row, {electronicControls: JSON.stringify(controls)}, 'changed', {reason}),
 })
-
 
 type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}
 

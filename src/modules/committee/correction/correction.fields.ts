@@ -6,7 +6,7 @@ import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema} from '../meeting/meeting.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
-import {voteCountFields, alternativeDecisionField, resolutionTextField} from '../resolution/resolution.fields.ts'
+import {alternativeDecisionField, resolutionTextField, voteCountFields} from '../resolution/resolution.fields.ts'
 
 const reason = field.textarea(2000, {label: 'correction.reason'})
 const hourField = (label: string) => field.custom({kind: 'text', label, width: 'short', max: 20}, clockTimeSchema)
@@ -15,7 +15,10 @@ export const meetingRecordFields = {
   opened: hourField('correction.record.opened'),
   ended: hourField('correction.record.ended'),
   came: field.custom({kind: 'checkboxes', label: 'correction.record.came'}, requiredTickedIds()),
-  stayed: field.custom({kind: 'checkboxes', label: 'correction.record.stayed', optional: true}, requiredTickedIds().catch([])),
+  stayed: field.custom(
+    {kind: 'checkboxes', label: 'correction.record.stayed', optional: true},
+    requiredTickedIds().catch([]),
+  ),
   presiderId: field.reference({label: 'correction.record.presider', optional: true}),
   reason,
 }
@@ -27,7 +30,12 @@ export type MeetingNumberInput = Input<typeof meetingNumberFields>
 export const electronicControlsFields = {controls: meetingFields.controls, reason}
 export type ElectronicControlsInput = Input<typeof electronicControlsFields>
 
-export const voteCorrectionFields = {...voteCountFields, text: resolutionTextField, instead: alternativeDecisionField, reason}
+export const voteCorrectionFields = {
+  ...voteCountFields,
+  text: resolutionTextField,
+  instead: alternativeDecisionField,
+  reason,
+}
 export type VoteCorrection = VersionedInput<typeof voteCorrectionFields>
 
 /** Builds the checkboxes for selecting recusals that were recorded by mistake. */

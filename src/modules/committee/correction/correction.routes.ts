@@ -2,14 +2,14 @@ import type {Deps, Reader, Translate} from '#core'
 import {conflict, pluckIds, readJson} from '#lib'
 import {bangkokDateTime} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
-import {listAgendaItemPositions, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {agendaItemForms, loadItemWithSitting, agendaItemRoute} from '../agenda/item-reading.ts'
+import {listAgendaItemParties, listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
+import {agendaItemForms, agendaItemRoute, loadItemWithSitting} from '../agenda/item-reading.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
-import {type MeetingRow, listUnstartedMeetings} from '../meeting/meeting.store.ts'
+import {listUnstartedMeetings, type MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {requireEditableMeeting, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, requireEditableMeeting, seatOptions} from '../meeting/meeting-reading.ts'
 import {memberVoteRows, voteMethodWidgets} from '../resolution/resolution.fields.ts'
 import {voteQuestions} from '../resolution/resolution.page.ts'
 import {loadDecidedItem} from '../resolution/resolution.routes.ts'
@@ -18,11 +18,11 @@ import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
 import {listClosedItemParticipants} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
 import {
-  electronicControlsCorrection,
+  assertResolutionWithdrawable,
   correctVote,
+  electronicControlsCorrection,
   meetingNumberCorrection,
   meetingRecordCorrection,
-  assertResolutionWithdrawable,
   withdrawVote,
 } from './correction.actions.ts'
 import {
@@ -31,13 +31,18 @@ import {
   itemCorrectionFields,
   meetingNumberFields,
   meetingRecordFields,
-  voteCorrectionFields,
   mistakenRecusalsField,
+  voteCorrectionFields,
 } from './correction.fields.ts'
 import {meetingRecordPath, voteCorrectionPath, wasItemDealtWith} from './correction.ts'
 import {correctClosedAgendaItem} from './item-correction.actions.ts'
 import {findMismatchedVotes} from './mismatched-votes.ts'
-import {meetingEndWithdrawal, reopenAgendaItem, requireItemReopenable, assertMeetingReopenable} from './reopening.actions.ts'
+import {
+  assertMeetingReopenable,
+  meetingEndWithdrawal,
+  reopenAgendaItem,
+  requireItemReopenable,
+} from './reopening.actions.ts'
 
 const formatClockTime = (instant: string | null) => instant && bangkokDateTime(instant).slice(11)
 
@@ -72,7 +77,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     async values(row, {state}) {
       const {seats, stays} = await loadLiveMeeting(deps, row, state.caller)
       const came = pluckIds(seats).filter((id) => stays.some(({memberId}) => memberId === id))
-      const hours = row.hours !== 'typed-later' && {opened: formatClockTime(row.openedAt), ended: formatClockTime(row.endedAt)}
+      const hours = row.hours !== 'typed-later' && {
+        opened: formatClockTime(row.openedAt),
+        ended: formatClockTime(row.endedAt),
+      }
       return {...hours, came, presiderId: row.presiderId}
     },
     page: (_, t) => ({verb: t('correction.submit')}),
@@ -184,9 +192,13 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       return {choices: memberVoteRows(method, listClosedItemParticipants(sitting, item, sitting.recusals))}
     },
     widgets: ({resolution}) => voteMethodWidgets(votingMethod(resolution)),
-    questions: ({sitting, item}, input) => voteQuestions(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
+    questions: ({sitting, item}, input) =>
+      voteQuestions(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
     async values({resolution: {id, votesFor, votesAgainst, casting, text, instead}}) {
-      const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
+      const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [
+        `choice-${memberId}`,
+        choice,
+      ])
       return {for: votesFor, against: votesAgainst, casting, text, instead, ...Object.fromEntries(choices)}
     },
     version: ({item}) => item.version,

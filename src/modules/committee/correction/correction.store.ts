@@ -4,7 +4,11 @@ import type {VoteChoice} from '../resolution/vote.ts'
 import type {AttendanceTable} from '../tables.ts'
 
 /** Replaces all attendance rows of a meeting. */
-export async function replaceAttendance(db: Writer, meetingId: string, stays: readonly AttendanceTable[]): Promise<void> {
+export async function replaceAttendance(
+  db: Writer,
+  meetingId: string,
+  stays: readonly AttendanceTable[],
+): Promise<void> {
   await db.deleteFrom('attendance').where('meetingId', '=', meetingId).execute()
   if (stays.length > 0)
     await db
@@ -14,7 +18,11 @@ export async function replaceAttendance(db: Writer, meetingId: string, stays: re
 }
 
 /** Replaces a resolution's individual ballots, keeping the stated reason of each member whose vote is unchanged. */
-export async function replaceBallots(db: Writer, resolutionId: string, choices: ReadonlyMap<string, VoteChoice | null>) {
+export async function replaceBallots(
+  db: Writer,
+  resolutionId: string,
+  choices: ReadonlyMap<string, VoteChoice | null>,
+) {
   const before = await db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).execute()
   const reasonOf = (id: string) =>
     before.find((it) => it.memberId === id && it.choice === choices.get(id))?.reason ?? null

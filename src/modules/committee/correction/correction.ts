@@ -4,10 +4,12 @@ import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 
 export const meetingRecordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
-export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${agendaItemPath(item)}/vote`
+export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${agendaItemPath(item)}/vote`
 
 /** Whether an agenda item was opened and closed during the meeting. */
-export const wasItemDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
+export const wasItemDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean =>
+  openedAt !== null && closedAt !== null
 
 export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state === 'noted' || state === 'deferred'
 

@@ -4,21 +4,21 @@ import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {sameText} from '#thai'
-import {lockEditableAgendaItem, joinPartyNames, resolveItemParties} from '../agenda/agenda-item.actions.ts'
+import {joinPartyNames, lockEditableAgendaItem, resolveItemParties} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listLaterCarriedItems} from '../agenda/papers.store.ts'
-import {recusals, listItemRecusals} from '../agenda/recusal.store.ts'
+import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
-import {findInterestConflicts, copyRecusals} from '../agenda/recusal-finding.ts'
+import {copyRecusals, findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {retitleLaterItems} from '../follow-up/follow-up.actions.ts'
 import {meetings} from '../meeting/meeting.store.ts'
-import {type Seat, listSeatsOnDate} from '../meeting/seat.store.ts'
+import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {ballots, listResolutionBallots, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
 import {lockMeetingRoom} from '../room/room.actions.ts'
-import {calculateRoomQuorum, type RoomAttendance, listClosedItemParticipants} from '../room/sitting.ts'
+import {calculateRoomQuorum, listClosedItemParticipants, type RoomAttendance} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import type {ItemCorrection} from './correction.fields.ts'
 import {wasItemDealtWith} from './correction.ts'
@@ -31,7 +31,12 @@ type LateRecusal = {memberId: string; ground: string; reason: string}
  * cached permissions.
  * @throws Refusal invalid at `recusedId`
  */
-async function recuseLate(tx: Tx, room: RoomAttendance, item: AgendaItemTable, {memberId, ground, reason}: LateRecusal) {
+async function recuseLate(
+  tx: Tx,
+  room: RoomAttendance,
+  item: AgendaItemTable,
+  {memberId, ground, reason}: LateRecusal,
+) {
   const seat = room.seats.find(({id, counts}) => counts && id === memberId)
   if (!seat) throw invalidField('recusedId', 'form.choiceUnknown')
   const {name} = seat
@@ -60,13 +65,20 @@ export async function recuseFromLaterItems(tx: Tx, item: AgendaItemTable): Promi
  * Recounts an item's vote without a recused member. A resulting loss of quorum is accepted, because it reflects what
  * happened, and the compliance rules report it.
  */
-async function recountVoteWithout(tx: Tx, room: RoomAttendance, item: AgendaItemTable, {id, name}: Seat, reason: string) {
+async function recountVoteWithout(
+  tx: Tx,
+  room: RoomAttendance,
+  item: AgendaItemTable,
+  {id, name}: Seat,
+  reason: string,
+) {
   const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
   if (!resolution) return
   const all = await listItemRecusals(tx.db, [item.id])
   const participants = listClosedItemParticipants(room, item, all)
   if (participants.length === 0) throw invalidField('recusedId', 'room.problem.noQuorum', {present: 0, needed: 1})
-  const abstained = resolution.way === 'assent' ? 0 : participants.length - resolution.votesFor - resolution.votesAgainst
+  const abstained =
+    resolution.way === 'assent' ? 0 : participants.length - resolution.votesFor - resolution.votesAgainst
   const ballot = (await listResolutionBallots(tx.db, resolution.id)).find(({memberId}) => memberId === id)
   if (abstained < 0 || (ballot && ballot.choice !== 'abstain'))
     throw invalidField('recusedId', 'correction.problem.voteFirst', {name})
@@ -84,11 +96,20 @@ async function recountVoteWithout(tx: Tx, room: RoomAttendance, item: AgendaItem
 }
 
 /** Recounts the voters with a conflict of interest, after the parties, recusals or attendance were corrected. */
-export async function recountConflicts(tx: Tx, room: RoomAttendance, item: AgendaItemTable, reason?: string): Promise<void> {
+export async function recountConflicts(
+  tx: Tx,
+  room: RoomAttendance,
+  item: AgendaItemTable,
+  reason?: string,
+): Promise<void> {
   const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
   if (!resolution) return
   const all = await listItemRecusals(tx.db, [item.id])
-  const conflicts = await findInterestConflicts(tx, listClosedItemParticipants(room, item, all), await listAgendaItemParties(tx.db, [item.id]))
+  const conflicts = await findInterestConflicts(
+    tx,
+    listClosedItemParticipants(room, item, all),
+    await listAgendaItemParties(tx.db, [item.id]),
+  )
   const conflicted = conflicts.filter(({memberId}) => !all.some((each) => each.memberId === memberId)).length
   if (conflicted !== resolution.conflicted)
     await resolutions.change(tx, resolution, {conflicted}, 'corrected', reason ? {reason} : {})
@@ -98,7 +119,12 @@ export async function recountConflicts(tx: Tx, room: RoomAttendance, item: Agend
  * Corrects the text, parties and recusals of an item that the meeting has dealt with.
  * @throws Refusal conflict; invalid at `parties`, or at `recusalIds` if the recused member is a party to the item
  */
-export async function correctClosedAgendaItem(tx: Tx, meetingId: string, id: string, input: ItemCorrection): Promise<void> {
+export async function correctClosedAgendaItem(
+  tx: Tx,
+  meetingId: string,
+  id: string,
+  input: ItemCorrection,
+): Promise<void> {
   const {title, background, proposal, recusedId, ground, reason} = input
   const {room} = await lockMeetingRoom(tx, meetingId)
   await assertMinutesUnconfirmed(tx, meetingId)
@@ -109,7 +135,9 @@ export async function correctClosedAgendaItem(tx: Tx, meetingId: string, id: str
   // else.
   const isUntouched = sameText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
   const people = isUntouched ? stored : await resolveItemParties(tx, item.unitId, input.parties)
-  const concerned = isUntouched ? {} : {before: {parties: joinPartyNames(stored)}, after: {parties: joinPartyNames(people)}}
+  const concerned = isUntouched
+    ? {}
+    : {before: {parties: joinPartyNames(stored)}, after: {parties: joinPartyNames(people)}}
   await agendaItems.change(tx, item, {title, background, proposal}, 'changed', {...concerned, reason})
   await retitleLaterItems(tx, item, title)
   await setAgendaItemParties(tx.db, id, people)

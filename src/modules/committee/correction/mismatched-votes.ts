@@ -1,5 +1,5 @@
 import {type Deps, type Reader, systemActor} from '#core'
-import {pluckIds, orNotFound} from '#lib'
+import {orNotFound, pluckIds} from '#lib'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {listBallotsOfResolutions} from '../minutes/minutes.store.ts'

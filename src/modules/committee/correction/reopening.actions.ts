@@ -2,11 +2,16 @@
 import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {lockEditableAgendaItem, joinPartyNames, markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
-import {listAllAgendaItems, agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {joinPartyNames, lockEditableAgendaItem, markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
+import {
+  agendaItems,
+  listAgendaItemParties,
+  listAllAgendaItems,
+  setAgendaItemParties,
+} from '../agenda/agenda-item.store.ts'
 import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
 import {moveItemCopies} from '../agenda/item-copy.store.ts'
-import {copyRecusals} from '../agenda/recusal-finding.ts'
+import {copyRecusals} from '../agenda/recusal-detection.ts'
 import {loadCommitteeRef, meetingById, meetings} from '../meeting/meeting.store.ts'
 import {reissueMeetingNotice} from '../meeting/notice.actions.ts'
 import type {Seat} from '../meeting/seat.store.ts'
@@ -15,7 +20,7 @@ import {attendancePeriods} from '../room/attendance.store.ts'
 import {assertMinutesUnconfirmed, clearedItemAttendance} from '../room/item-in-room.actions.ts'
 import {conflictWithValues, lockMeetingRoom} from '../room/room.actions.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {listCarryOverTargets, findReconvenedMeeting} from './correction.store.ts'
+import {findReconvenedMeeting, listCarryOverTargets} from './correction.store.ts'
 import {isMeetingReopenable, wasClosedWithoutVote} from './correction.ts'
 
 type Reopening = {reason: string; version: number}
@@ -41,12 +46,18 @@ export function requireItemReopenable({row, item}: {row: MeetingTable; item: Age
  * Reopens a noted or deferred item, making it the item under discussion.
  * @throws Refusal conflict
  */
-export async function reopenAgendaItem(tx: Tx, meetingId: string, id: string, {reason, version}: Reopening): Promise<void> {
+export async function reopenAgendaItem(
+  tx: Tx,
+  meetingId: string,
+  id: string,
+  {reason, version}: Reopening,
+): Promise<void> {
   const {row, room} = await lockMeetingRoom(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, version)
   await assertMinutesUnconfirmed(tx, meetingId)
   requireItemReopenable({row, item})
-  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
+  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open'))
+    throw conflict('room.problem.anotherOpen')
   await agendaItems.change(tx, item, {state: 'open', closedAt: null, ...clearedItemAttendance}, 'reopened', {reason})
   await undoItemCarryOver(tx, item, room.seats, reason)
 }
@@ -64,7 +75,8 @@ export const meetingEndWithdrawal = meetings.withdrawal({
     await assertMayMeet(tx, row)
     const state = row.openedAt ? 'open' : row.noticeSentOn ? 'called' : 'draft'
     await meetings.change(tx, row, {state, endedAt: null, endedReason: null}, 'reopened', {reason})
-    for (const stay of room.stays) if (stay.leftAt === row.endedAt) await attendancePeriods.update(tx, stay, {leftAt: null})
+    for (const stay of room.stays)
+      if (stay.leftAt === row.endedAt) await attendancePeriods.update(tx, stay, {leftAt: null})
     for (const item of await listAllAgendaItems(tx.db, id)) {
       // Items that the meeting deliberately deferred stay deferred.
       if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
@@ -74,7 +86,8 @@ export const meetingEndWithdrawal = meetings.withdrawal({
     const minutes = await visibleMinutes(tx.db, tx.ability, id)
     if (minutes?.state === 'sent')
       await minutesEntity.change(tx, minutes, {state: 'draft', sentOn: null, document: null}, 'reopened', {reason})
-    if (row.state === 'cancelled' && state === 'called') await reissueMeetingNotice(tx, deps, row, {on: tx.today, reason})
+    if (row.state === 'cancelled' && state === 'called')
+      await reissueMeetingNotice(tx, deps, row, {on: tx.today, reason})
   },
 })
 
@@ -87,7 +100,8 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   if (row.recallOf && (await meetingById(db, row.recallOf))?.state !== 'failed')
     throw conflict('correction.problem.nothingToRepeat')
   const {closedOn} = await loadCommitteeRef(db, row.committeeId)
-  if (closedOn !== null && closedOn <= row.heldOn) throw conflictWithValues('meeting.problem.committeeClosed', {day: closedOn})
+  if (closedOn !== null && closedOn <= row.heldOn)
+    throw conflictWithValues('meeting.problem.committeeClosed', {day: closedOn})
 }
 
 /**

@@ -1,20 +1,20 @@
 // Copies the files attached to answers (to tasks and oversight letters) to their follow-up agenda item as enclosures.
 // The copies are kept up to date until the meeting begins.
 import type {Tx} from '#core'
-import {pluckIds, type Keys} from '#lib'
-import {copyFiles, type FileTable, readFileName, filesOfRecord, filesOfRecords, removeFile} from '#services/files'
+import {type Keys, pluckIds} from '#lib'
+import {copyFiles, type FileTable, filesOfRecord, filesOfRecords, readFileName, removeFile} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {leaveEnclosureGap} from '../agenda/papers.store.ts'
-import {oversightLetterSubject, truncateToOneLine, resolutionTaskSubject} from '../assignment/assignment.ts'
+import {oversightLetterSubject, resolutionTaskSubject, truncateToOneLine} from '../assignment/assignment.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {
-  listAnswerCopies,
   deleteAnswerCopy,
   insertAnswerCopy,
   listAgendaItemsByIds,
+  listAnswerCopies,
   listTasksOfAgendaItems,
   listUnopenedMeetingFollowUps,
 } from './follow-up.store.ts'
@@ -44,7 +44,12 @@ async function listAnswerFiles({db}: Tx, {sourceSubject, sourceId}: AgendaItemTa
 }
 
 /** Notifies members who already have the agenda that a waiting item's attachments changed. */
-async function notifyAttachmentChange(tx: Tx, item: AgendaItemTable, kind: 'papers' | 'paperWithdrawn', titleBefore: string | null) {
+async function notifyAttachmentChange(
+  tx: Tx,
+  item: AgendaItemTable,
+  kind: 'papers' | 'paperWithdrawn',
+  titleBefore: string | null,
+) {
   if (item.toldOn !== null && item.state === 'waiting')
     await recordAgendaChange(tx, item, {kind, titleBefore, titleAfter: item.title})
 }

@@ -2,26 +2,42 @@
 import type {Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
-import {appendAgendaItem, joinPartyNames, recordAgendaChange, markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
-import {listAgendaItemPositions, agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {numberAgendaItems, agendaItemSubject} from '../agenda/agenda-item.ts'
+import {
+  appendAgendaItem,
+  joinPartyNames,
+  markAgendaItemWithdrawn,
+  recordAgendaChange,
+} from '../agenda/agenda-item.actions.ts'
+import {
+  agendaItems,
+  listAgendaItemParties,
+  listAgendaItemPositions,
+  setAgendaItemParties,
+} from '../agenda/agenda-item.store.ts'
+import {agendaItemSubject, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
-import {copyRecusals} from '../agenda/recusal-finding.ts'
+import {copyRecusals} from '../agenda/recusal-detection.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
-import {meetings, listUnstartedMeetings} from '../meeting/meeting.store.ts'
+import {listUnstartedMeetings, meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {withLetterDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
-  listLettersToFollowUp,
-  listResolutionsToFollowUp,
   listAgendaItemsByIds,
+  listLettersToFollowUp,
   listPendingFollowUpItems,
+  listResolutionsToFollowUp,
   listSuccessorItems,
   listTasksOfAgendaItems,
 } from './follow-up.store.ts'
-import {followUpTitle, isLessSecret, buildLetterFollowUpText, replaceGeneratedBackground, buildResolutionFollowUpText} from './follow-up.ts'
+import {
+  buildLetterFollowUpText,
+  buildResolutionFollowUpText,
+  followUpTitle,
+  isLessSecret,
+  replaceGeneratedBackground,
+} from './follow-up.ts'
 
 /**
  * The resolution or letter that a follow-up item reports on. `origin` is the decided agenda item, or null for a letter.
@@ -116,7 +132,12 @@ async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wordi
   if (origin) await inheritRecusals(tx, meeting, origin, item)
 }
 
-async function refreshFollowUpItem(tx: Tx, meeting: MeetingTable, item: AgendaItemTable, {origin, wording}: Source): Promise<void> {
+async function refreshFollowUpItem(
+  tx: Tx,
+  meeting: MeetingTable,
+  item: AgendaItemTable,
+  {origin, wording}: Source,
+): Promise<void> {
   const background = replaceGeneratedBackground(item.background, wording(meeting.heldOn).background)
   const secrecy = origin && isLessSecret(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
   if (background !== item.background || secrecy !== item.secrecy) {

@@ -9,12 +9,15 @@ import {resolutionTaskSubject} from '../assignment/assignment.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {syncAnswerEnclosures} from './answer-files.ts'
 import {syncFollowUpItems} from './follow-up.actions.ts'
-import {listOwningCommitteeIds, listAgendaItemsByIds, listTasksOfAgendaItems} from './follow-up.store.ts'
+import {listAgendaItemsByIds, listOwningCommitteeIds, listTasksOfAgendaItems} from './follow-up.store.ts'
 import {isFollowUpAgendaItem, isLessSecret} from './follow-up.ts'
 
-const meetingEventTypes = /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened|record-corrected)$/
-const resolutionEventTypes = /^committee\.resolution\.(task-\w+|progress-reported|carried-out|corrected|copy-corrected)$/
-const projectEventTypes = /^committee\.oversight\.(advised|notified|letter-\w+|answered|answer-withdrawn|project-changed)$/
+const meetingEventTypes =
+  /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened|record-corrected)$/
+const resolutionEventTypes =
+  /^committee\.resolution\.(task-\w+|progress-reported|carried-out|corrected|copy-corrected)$/
+const projectEventTypes =
+  /^committee\.oversight\.(advised|notified|letter-\w+|answered|answer-withdrawn|project-changed)$/
 const originalEventTypes = /^documents\.original\.(recorded|corrected)$/
 const itemEventTypes = /^committee\.agenda-item\.(changed|recused|recusal-found|carried-over)$/
 const fileEventTypes = /^files\.file\.(attached|removed)$/
@@ -32,7 +35,10 @@ export const createFollowUpListener =
       ...[...decided, ...carried].map(({committeeId}) => committeeId),
       ...(await listOwningCommitteeIds(db, 'meeting', idsOf(meetingEventTypes))),
       ...(await listOwningCommitteeIds(db, 'resolution', idsOf(resolutionEventTypes))),
-      ...(await listOwningCommitteeIds(db, 'oversightProject', [...idsOf(projectEventTypes), ...idsOf(originalEventTypes)])),
+      ...(await listOwningCommitteeIds(db, 'oversightProject', [
+        ...idsOf(projectEventTypes),
+        ...idsOf(originalEventTypes),
+      ])),
     ])
     for (const id of committeeIds) await syncFollowUpItems(tx, id)
     const withAnswers = new Set([

@@ -8,7 +8,11 @@ const nonEmptyIdList = (ids: readonly string[]) => ['', ...ids]
 export const listAgendaItemsByIds = (db: Reader, ids: readonly string[]) =>
   db.selectFrom('agendaItem').selectAll().where('id', 'in', nonEmptyIdList(ids)).execute()
 
-export async function listOwningCommitteeIds(db: Reader, table: 'meeting' | 'resolution' | 'oversightProject', ids: string[]) {
+export async function listOwningCommitteeIds(
+  db: Reader,
+  table: 'meeting' | 'resolution' | 'oversightProject',
+  ids: string[],
+) {
   const rows = ids.length === 0 ? [] : await db.selectFrom(table).select('committeeId').where('id', 'in', ids).execute()
   return rows.map(({committeeId}) => committeeId)
 }
@@ -56,7 +60,9 @@ export const listLettersToFollowUp = (db: Reader, committeeId: string, ids: read
     .select(['oversightProject.name as projectName', 'oversightProject.agency'])
     .where('oversightLetter.letter', '<>', draftLetterNumber)
     .where('oversightProject.committeeId', '=', committeeId)
-    .where((where) => where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', nonEmptyIdList(ids))]))
+    .where((where) =>
+      where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', nonEmptyIdList(ids))]),
+    )
     .orderBy('sentOn')
     .orderBy('oversightLetter.id')
     .execute()

@@ -7,7 +7,7 @@ import {groupResolutionTasks, oversightLetterSubject, truncateToOneLine} from '.
 import {meetingSubject} from '../meeting/meeting.ts'
 import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
 import type {LetterWithDocument} from '../oversight/letter.ts'
-import {formatResolutionText, type ResolutionWording} from '../resolution/decided.ts'
+import {formatResolutionText, type ResolutionWording} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 
 /** The record types that a follow-up item can report on: a decided agenda item, or an oversight letter. */
@@ -90,7 +90,10 @@ export type ResolutionToFollowUp = {
 export const followUpTitle = ({sourceSubject, title}: AgendaItemTable): string =>
   sourceSubject === agendaItemSubject ? title : truncateToOneLine(thai('title', {title}), 240)
 
-export function buildResolutionFollowUpText({item, itemNumber, meeting, resolution, tasks}: ResolutionToFollowUp, meetsOn: Day) {
+export function buildResolutionFollowUpText(
+  {item, itemNumber, meeting, resolution, tasks}: ResolutionToFollowUp,
+  meetsOn: Day,
+) {
   const where = {number: meeting.number, year: meeting.year, day: meeting.heldOn, item: itemNumber}
   const done = tasks.filter(({doneOn}) => doneOn !== null).length
   const summary = thai('summary', {done, all: tasks.length})
@@ -116,5 +119,8 @@ export function buildLetterFollowUpText(row: LetterToFollowUp, meetsOn: Day) {
     ...(answeredOn ? [thai('answer', {answer: truncateToOneLine(row.answer ?? '', 3000)})] : []),
   ]
   const summary = answeredOn ? thai('answered', {day: answeredOn}) : thai('noAnswer') + dueText(row.dueOn, meetsOn)
-  return {title: truncateToOneLine(thai('letterTitle', {letter, project}), 240), background: buildBackground(lines, summary)}
+  return {
+    title: truncateToOneLine(thai('letterTitle', {letter, project}), 240),
+    background: buildBackground(lines, summary),
+  }
 }

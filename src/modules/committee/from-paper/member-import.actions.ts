@@ -1,9 +1,15 @@
 // Imports a committee's members from a spreadsheet, either all rows or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
-import {cleanCell, type TableForm, type TableRow, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, cleanCell, type TableForm, type TableRow} from '#lib/tables'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
-import {type ImportParameters, type RowCheckResult, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {
+  differingFields,
+  type ImportHandler,
+  type ImportParameters,
+  type RowCheckResult,
+  readAllRowsOrReject,
+} from '#services/imports'
 import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
 import {lockEditableCommittee} from '../committee/committee.actions.ts'
@@ -11,9 +17,9 @@ import {committees} from '../committee/committee.store.ts'
 import {committeePath} from '../committee/committee.ts'
 import {type CommitteeKindVersion, committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {appointCommitteeMember} from '../committee/member.actions.ts'
-import {validateMemberTerm, type NewMember} from '../committee/member.fields.ts'
+import {type NewMember, validateMemberTerm} from '../committee/member.fields.ts'
 import {listCommitteeSeats} from '../committee/member.store.ts'
-import {type MemberSource, exOfficioOffices, isSeatOccupiedOn} from '../committee/member.ts'
+import {exOfficioOffices, isSeatOccupiedOn, type MemberSource} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
 
 const thai = translator('th')
@@ -41,7 +47,9 @@ function buildCapacityTerms({seats}: CommitteeKindVersion) {
   }
   return seats.map(({capacity}) => {
     const label = thai(`committee.capacity.${capacity}`)
-    const joined = committeeTerms.flatMap((body) => (capacity === 'secretary' ? label + body : [label + body, body + label]))
+    const joined = committeeTerms.flatMap((body) =>
+      capacity === 'secretary' ? label + body : [label + body, body + label],
+    )
     const also = [label, ...joined, ...(others[capacity] ?? [])].flatMap((each) => [each, `เป็น${each}`])
     return {value: capacity, label, also}
   })
@@ -88,7 +96,11 @@ async function resolveMemberName(tx: Tx, {unitId}: CommitteeTable, written: stri
  * Validates one row and appoints its member, unless the person already has a seat.
  * @throws Refusal invalid at a column of the sheet
  */
-async function importMemberRow(tx: Tx, committee: CommitteeTable, {values, written}: TableRow): Promise<RowCheckResult<MemberSource>> {
+async function importMemberRow(
+  tx: Tx,
+  committee: CommitteeTable,
+  {values, written}: TableRow,
+): Promise<RowCheckResult<MemberSource>> {
   const {name = '', capacity = '', fields: expertise = '', post, ministry} = values
   const fromDay = values.fromDay || committee.establishedOn || ''
   const toDay = values.toDay || null
@@ -138,7 +150,11 @@ async function importMemberRow(tx: Tx, committee: CommitteeTable, {values, writt
  * Builds the definition of the spreadsheet import for a committee's members.
  * @throws Refusal not-found, forbidden
  */
-export async function buildMembersImport({db, clock}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function buildMembersImport(
+  {db, clock}: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {id, unitId, kind} = await committees.require(db, ability, String(about.committee), 'edit')
   const form = memberImportTableForm(committeeRequirementsOn(kind, clock.today()))
   return {

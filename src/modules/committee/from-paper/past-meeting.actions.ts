@@ -3,19 +3,29 @@
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type ScannedPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
+import {markFromPaper, type PaperAct, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
 import {arabicDigits, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {syncPaperMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {chairPower} from '../committee/chair.ts'
-import {deleteMeetingReplies, lockCommitteeRow, meetingById, findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
+import {
+  deleteMeetingReplies,
+  findMeetingByNumber,
+  lockCommitteeRow,
+  meetingById,
+  meetings,
+} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import type {PastMeetingInput} from './past-meeting.fields.ts'
-import {loadMinutesConfirmationDates, isMeetingCitedInAppraisal, listAllMeetingResolutions} from './past-meeting.store.ts'
+import {
+  isMeetingCitedInAppraisal,
+  listAllMeetingResolutions,
+  loadMinutesConfirmationDates,
+} from './past-meeting.store.ts'
 import {addPaperResolution, removePaperResolution} from './past-resolution.actions.ts'
 
 function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
@@ -27,7 +37,8 @@ function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day
     : []
 }
 
-type PastMeeting = Omit<ScannedPaper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
+type PastMeeting = Omit<ScannedPaper, 'paperNumber'> &
+  Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
 
 /**
  * Adds an ended meeting that is recorded from paper. The caller must lock the committee and check the permission to
@@ -101,7 +112,8 @@ export const pastMeetingWithdrawal = meetings.withdrawal({
     const {id} = row
     if ((await loadMinutesConfirmationDates(tx.db, [id])).size > 0 || (await isMeetingCitedInAppraisal(tx.db, id)))
       throw conflict('pastMeeting.problem.inUse')
-    for (const resolution of await listAllMeetingResolutions(tx.db, id)) await removePaperResolution(tx, resolution, reason)
+    for (const resolution of await listAllMeetingResolutions(tx.db, id))
+      await removePaperResolution(tx, resolution, reason)
     await withdrawPaperEntries(tx, {subject: meetingSubject, id}, reason)
     for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
     await deleteMeetingReplies(tx.db, id)

@@ -22,27 +22,27 @@ import {loadEditableCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {listPermittedCommittees} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
-import {requireEditableMeeting, parseOptionalId, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, parseOptionalId, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {loadDecidedItem} from '../resolution/resolution.routes.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {
-  lockPastMeeting,
-  pastMeetingWithdrawal,
-  pastMeetingPlaceCorrection,
-  recordPastMeeting,
   assertMeetingFromPaper,
+  lockPastMeeting,
+  pastMeetingPlaceCorrection,
+  pastMeetingWithdrawal,
+  recordPastMeeting,
 } from './past-meeting.actions.ts'
 import {
-  validatePastResolutions,
-  validatePastResolutionTask,
-  pastTimeAndPlaceFields,
   pastMeetingFields,
   pastResolutionFields,
   pastResolutionRowKeys,
   pastResolutionTextFields,
+  pastTimeAndPlaceFields,
+  validatePastResolutions,
+  validatePastResolutionTask,
 } from './past-meeting.fields.ts'
 import {addPaperResolution, correctPaperResolution} from './past-resolution.actions.ts'
-import {maxImportedResolutions, resolutionImportPath, resolutionImportForm} from './resolution-import.ts'
+import {maxImportedResolutions, resolutionImportForm, resolutionImportPath} from './resolution-import.ts'
 import {setMeetingSecrecy} from './secrecy.actions.ts'
 
 const meetingRoute = meetingPath(':id')
@@ -138,7 +138,11 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: `${agendaItemRoute}/wording`,
     load: (ctx) => loadDecidedItem(ctx, deps),
     requireOpen: ({row}) => assertMeetingFromPaper(row),
-    fields: {...pastResolutionTextFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason: correctionReason},
+    fields: {
+      ...pastResolutionTextFields,
+      remove: field.checkbox({label: 'pastMeeting.field.remove'}),
+      reason: correctionReason,
+    },
     values: ({item, resolution}) => ({title: item.title, text: resolution.text}),
     version: ({item}) => item.version,
     run: async (tx, {row, item}, input, {version}) =>

@@ -7,7 +7,10 @@ export const listAllMeetingResolutions = (db: Reader, meetingId: string) =>
   db.selectFrom('resolution').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 
 /** Maps each of these meetings' IDs to the date on which a later meeting confirmed its minutes. */
-export async function loadMinutesConfirmationDates(db: Reader, meetingIds: readonly string[]): Promise<Map<string | null, Day>> {
+export async function loadMinutesConfirmationDates(
+  db: Reader,
+  meetingIds: readonly string[],
+): Promise<Map<string | null, Day>> {
   if (meetingIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('agendaItem')

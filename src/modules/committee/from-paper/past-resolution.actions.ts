@@ -5,13 +5,13 @@ import {conflict, orNotFound} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawPaperEntries} from '#services/from-paper'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {resolutionTaskSubject} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver} from '../assignment/owner.ts'
-import {syncFollowUpItems, retitleLaterItems} from '../follow-up/follow-up.actions.ts'
+import {retitleLaterItems, syncFollowUpItems} from '../follow-up/follow-up.actions.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
-import {resolutionOfItem, resolutions, resolutionTasks, listResolutionTasks} from '../resolution/resolution.store.ts'
+import {listResolutionTasks, resolutionOfItem, resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import {listResolutionLetters} from '../resolution/resolution-letter.store.ts'
@@ -88,7 +88,12 @@ export async function removePaperResolution(tx: Tx, resolution: ResolutionTable,
 type ResolutionCorrection = {title: string; text: string; remove: boolean; reason: string; version: number}
 
 /** Corrects or removes a copied resolution. The caller has locked the meeting. @throws Refusal not-found; conflict */
-export async function correctPaperResolution(tx: Tx, meeting: MeetingTable, itemId: string, input: ResolutionCorrection): Promise<void> {
+export async function correctPaperResolution(
+  tx: Tx,
+  meeting: MeetingTable,
+  itemId: string,
+  input: ResolutionCorrection,
+): Promise<void> {
   const {title, text, reason} = input
   const item = await lockEditableAgendaItem(tx, meeting.id, itemId, input.version)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))

@@ -3,28 +3,34 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
-import {type ImportParameters, type RowCheckResult, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {
+  differingFields,
+  type ImportHandler,
+  type ImportParameters,
+  type RowCheckResult,
+  readAllRowsOrReject,
+} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
 import {hasLinkedOwner} from '../assignment/assignment.ts'
-import {type TaskOwnersResolver, isSameOwner, createTaskOwnersResolver} from '../assignment/owner.ts'
+import {createTaskOwnersResolver, isSameOwner, type TaskOwnersResolver} from '../assignment/owner.ts'
 import {lockEditableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingYearOf} from '../meeting/meeting.ts'
 import {resolutionTasksPath} from '../register/register.ts'
-import {resolutionOfItem, listResolutionTasks} from '../resolution/resolution.store.ts'
+import {listResolutionTasks, resolutionOfItem} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import {addPastMeeting} from './past-meeting.actions.ts'
 import {addPaperResolution} from './past-resolution.actions.ts'
 import {
-  validateResolutionRow,
   type ResolutionRow,
+  resolutionImportForm,
   resolutionImportPath,
   resolutionRowFields,
-  resolutionImportForm,
+  validateResolutionRow,
 } from './resolution-import.ts'
 
 const resolutionRow = rowSchema(resolutionRowFields, validateResolutionRow)
@@ -35,7 +41,12 @@ const unrecordedMeetingDetails = {startsAt: '', place: null, signer: null, scans
  * Finds and locks the meeting that an imported row names, or adds it as a meeting from paper.
  * @throws Refusal invalid at `number` or `doneOn`
  */
-async function findOrAddMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, row: ResolutionRow): Promise<MeetingTable> {
+async function findOrAddMeeting(
+  tx: Tx,
+  deps: Deps,
+  committee: CommitteeTable,
+  row: ResolutionRow,
+): Promise<MeetingTable> {
   const {doneOn} = row
   const number = Number.parseInt(row.number, 10)
   const known = await findMeetingByNumber(tx.db, committee.id, meetingYearOf(doneOn), number)
@@ -60,7 +71,9 @@ async function addRow(
   const {title, text, dueOn} = row
   const {owners, problems} = await findOwners(row.who)
   const what = row.what ?? text
-  const item = (await listAllAgendaItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
+  const item = (await listAllAgendaItems(tx.db, meeting.id)).find(
+    (each) => each.title === title && each.resolution === text,
+  )
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await addPaperResolution(tx, meeting, {title, text, who: null, dueOn: null}))
   const rows = (await listResolutionTasks(tx.db, id)).filter((task) => task.what === what)
@@ -78,7 +91,11 @@ async function addRow(
  * Builds the handler that imports a committee's outstanding resolutions from a spreadsheet.
  * @throws Refusal not-found, forbidden
  */
-export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function resolutionsIntake(
+  deps: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {id, unitId} = await committees.require(deps.db, ability, String(about.committee), 'edit')
   return {
     office: {area: 'committee', unitId},

@@ -7,7 +7,7 @@ import {problemAt} from '#web/fields'
 import {committeePath} from '../committee/committee.ts'
 import {meetingYearOf} from '../meeting/meeting.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
-import {validatePastResolutionTask, pastResolutionTextFields} from './past-meeting.fields.ts'
+import {pastResolutionTextFields, validatePastResolutionTask} from './past-meeting.fields.ts'
 
 export const resolutionImportPath = (committeeId: string): string => `${committeePath(committeeId)}/resolutions/import`
 

@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import {sealFiles} from '#services/files'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {lockPastMeeting} from './past-meeting.actions.ts'
@@ -13,7 +13,12 @@ import {lockPastMeeting} from './past-meeting.actions.ts'
  */
 type MeetingSecrecyInput = {secret: boolean; openIds: readonly string[]; reason: string; version: number}
 
-export async function setMeetingSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, openIds, reason, version}: MeetingSecrecyInput) {
+export async function setMeetingSecrecy(
+  tx: Tx,
+  {keys}: Deps,
+  id: string,
+  {secret, openIds, reason, version}: MeetingSecrecyInput,
+) {
   const row = await lockPastMeeting(tx, id, version)
   await meetings.change(tx, row, {secret: secret ? 1 : null}, 'changed', {reason})
   for (const item of await listAllAgendaItems(tx.db, id)) {

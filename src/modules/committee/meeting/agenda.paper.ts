@@ -1,11 +1,18 @@
 // The agenda (ระเบียบวาระการประชุม) as an A4 document, in the five parts that every office uses (SB-02, SB-04).
 
 import {type Reader, translator} from '#core'
-import {type DocumentTemplate, type NamedEntity, unarchivedDocumentsQuery, markWithheld} from '#services/documents'
+import {type DocumentTemplate, markWithheld, type NamedEntity, unarchivedDocumentsQuery} from '#services/documents'
 import {currentFiles, type FileTable, filesOfRecords, fileTitleOrName} from '#services/files'
-import {prefixWithLabel, formatDay} from '#thai'
+import {formatDay, prefixWithLabel} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
-import {enclosureNumber, numberAgendaItems, agendaItemPath, agendaItemSubject, agendaParts, agendaSecrecyLevels} from '../agenda/agenda-item.ts'
+import {
+  agendaItemPath,
+  agendaItemSubject,
+  agendaParts,
+  agendaSecrecyLevels,
+  enclosureNumber,
+  numberAgendaItems,
+} from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
 import {spaceBeforeAbbreviation} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -126,7 +133,10 @@ const itemTexts = ({background, proposal}: AgendaItemTable) => ({
 /** Returns an item's background and proposal, marked as visible only to users who may read the item. */
 const restrictedItemTexts = (item: AgendaItemTable) => {
   const {background, proposal} = itemTexts(item)
-  return {background: background && markWithheld(item.id, background), proposal: proposal && markWithheld(item.id, proposal)}
+  return {
+    background: background && markWithheld(item.id, background),
+    proposal: proposal && markWithheld(item.id, proposal),
+  }
 }
 
 type SecretEnclosureData = {row: MeetingRow; item: AgendaItemTable; number: string; copies: readonly ItemCopyTable[]}

@@ -15,10 +15,10 @@ import {
 import {type Day, formatDay} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
-import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
+import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {toNamedCommittee, buildMeetingHeading, highestSecrecyLabel} from './agenda.paper.ts'
+import {buildMeetingHeading, highestSecrecyLabel, toNamedCommittee} from './agenda.paper.ts'
 import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
 import {awaitsLetterNumber, invitationPath, lastNoticeDay, meetingPath, meetingRecord} from './meeting.ts'
 
@@ -29,7 +29,12 @@ export const invitationTemplate: DocumentTemplate = {
     const row = await meetingById(db, id)
     if (!row) return null
     const {office} = await loadOfficeNames(deps, db, row.unitId)
-    const signerName = await findSeatHolderName(db, row.committeeId, secretaryCapacities, row.noticeSentOn ?? deps.clock.today())
+    const signerName = await findSeatHolderName(
+      db,
+      row.committeeId,
+      secretaryCapacities,
+      row.noticeSentOn ?? deps.clock.today(),
+    )
     const {document, wording} = invitationBody(row)
     const sheet = invitationSheet(row, office, highestSecrecyLabel(await listAllAgendaItems(db, id)), document)
     return {model: {...sheet, signerName}, wording, named: [toNamedCommittee(row)]}
@@ -118,7 +123,8 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
  * Whether the meeting is reconvened after lacking a quorum. Such a meeting needs only a third of the members, but only
  * if the invitation says so (MT-02).
  */
-const isReconvenedInvitation = (row: MeetingRow): boolean => hasReducedQuorum(row.state === 'draft' ? {...row, recallStated: 1} : row)
+const isReconvenedInvitation = (row: MeetingRow): boolean =>
+  hasReducedQuorum(row.state === 'draft' ? {...row, recallStated: 1} : row)
 
 const reducedQuorumText =
   'การประชุมครั้งนี้เป็นการเรียกประชุมใหม่เพราะครั้งก่อนไม่ครบองค์ประชุม หากมีกรรมการมาประชุมไม่น้อยกว่าหนึ่งในสามของจำนวนกรรมการทั้งหมด ให้ถือเป็นองค์ประชุม ตามมาตรา 79 วรรคสอง แห่งพระราชบัญญัติวิธีปฏิบัติราชการทางปกครอง พ.ศ. 2539'

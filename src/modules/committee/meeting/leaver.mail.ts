@@ -1,6 +1,6 @@
 // The release email, which notifies an invited member whose seat ends before the meeting that they need not attend.
 import {type Deps, type Reader, translator} from '#core'
-import {listRecordDeliveries, dispatchPath, type OutgoingDocument} from '#services/dispatch'
+import {dispatchPath, listRecordDeliveries, type OutgoingDocument} from '#services/dispatch'
 import {isMailEnabled} from '#services/mail'
 import type {ReadTasks, Task} from '#services/tasks'
 import {seatPersonId} from '../agenda/recusal.ts'
@@ -9,7 +9,7 @@ import {findMeetingCalendarEntry} from './meeting.calendar.ts'
 import type {MeetingRow} from './meeting.store.ts'
 import {isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
-import {listUpcomingMeetingMails, listSeatsOnDate} from './seat.store.ts'
+import {listSeatsOnDate, listUpcomingMeetingMails} from './seat.store.ts'
 
 export const releaseMailName = 'release'
 
@@ -23,7 +23,10 @@ const listMeetingMails = (db: Reader, id: string) => listRecordDeliveries(db, {s
  * Lists the people who had a seat when the notice was sent, or were emailed the invitation, but have no seat on the
  * meeting's date.
  */
-export async function listDepartedInvitees(db: Reader, {id, committeeId, noticeSentOn, heldOn}: MeetingRow): Promise<Leaver[]> {
+export async function listDepartedInvitees(
+  db: Reader,
+  {id, committeeId, noticeSentOn, heldOn}: MeetingRow,
+): Promise<Leaver[]> {
   if (noticeSentOn === null) return []
   const seats = await listSeatsOnDate(db, committeeId, heldOn)
   const called = (await listSeatsOnDate(db, committeeId, noticeSentOn)).filter(
@@ -94,7 +97,9 @@ export const departedInviteeTasks: ReadTasks = async (deps, {ability}) => {
     const [row] = own
     if (!row) continue
     const {committee, number, year} = row
-    const seated = new Set((await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)).map(({accountId}) => accountId))
+    const seated = new Set(
+      (await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)).map(({accountId}) => accountId),
+    )
     const last = new Map(own.map(({accountId, paper}) => [accountId, paper]))
     const due = [...last].flatMap(([accountId, paper]) => {
       if (paper === releaseMailName) return seated.has(accountId) && row.state === 'called' ? ['invitation'] : []

@@ -1,6 +1,6 @@
 // Batch queries for the facts about meetings that the compliance rules check.
 import {sql} from 'kysely'
-import {type RecordBatch, inBatches, type Reader, type RecordedEvent, readBatch} from '#core'
+import {inBatches, type Reader, type RecordBatch, type RecordedEvent, readBatch} from '#core'
 
 /**
  * Lists meetings that were held, with their committee and minutes. A reconvened meeting also has the date of the

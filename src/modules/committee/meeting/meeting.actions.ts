@@ -5,7 +5,7 @@ import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {addMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import type {MeetingTable} from '../tables.ts'
 import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
-import {findLastMeetingNumber, lockCommitteeRow, findMeetingByNumber, meetings} from './meeting.store.ts'
+import {findLastMeetingNumber, findMeetingByNumber, lockCommitteeRow, meetings} from './meeting.store.ts'
 import {isMeetingOver, meetingYearOf} from './meeting.ts'
 
 /** The columns that say whether and how a meeting is held through electronic media. */
@@ -56,7 +56,15 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
   const {id: committeeId, unitId} = committee
-  const planned = {committeeId, unitId, number, year, ...timeAndPlaceColumns(input), state: 'draft', recallOf: failed?.id} as const
+  const planned = {
+    committeeId,
+    unitId,
+    number,
+    year,
+    ...timeAndPlaceColumns(input),
+    state: 'draft',
+    recallOf: failed?.id,
+  } as const
   const id = await meetings.add(tx, null, {...planned, announcedBefore: 0, recallStated: 0}, 'planned')
   await addInitialAgendaItems(tx, await meetings.locked(tx, id, null))
   return id

@@ -37,7 +37,11 @@ async function isNoLongerExpected(db: Reader, {ability, actor}: Caller, row: Mee
   return !(await listSeatsOnDate(db, row.committeeId, row.heldOn)).some(({accountId}) => accountId === actor.accountId)
 }
 
-export async function listMeetingCalendarEntries({db}: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
+export async function listMeetingCalendarEntries(
+  {db}: Deps,
+  caller: Caller,
+  days: CalendarRange,
+): Promise<CalendarEntry[]> {
   const {ability} = caller
   if (!canSome(ability, 'read', meetingSubject)) return []
   const rows = await meetingsBetween(db, ability, days)

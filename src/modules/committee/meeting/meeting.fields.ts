@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {field, type Input, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
-import {meetingReplyAnswers, electronicControls, clockTimeSchema} from './meeting.ts'
+import {clockTimeSchema, electronicControls, meetingReplyAnswers} from './meeting.ts'
 
 const hourAndPlace = {
   startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),

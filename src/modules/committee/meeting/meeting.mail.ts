@@ -3,7 +3,7 @@
 
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import type {DispatchContent, DispatchSource, OutgoingDocument} from '#services/dispatch'
-import {renderEnclosure, loadIssuedEnclosure, findLastEditionNumber} from '#services/documents'
+import {findLastEditionNumber, loadIssuedEnclosure, renderEnclosure} from '#services/documents'
 import {listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {numberAgendaItems} from '../agenda/agenda-item.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
@@ -12,7 +12,7 @@ import {countMinutesReopenings, visibleMinutes} from '../minutes/minutes.store.t
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {parseStoredMinutes} from '../minutes/minutes-document.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
-import {loadAgendaViewOptions, buildMeetingHeading, highestSecrecyLabel} from './agenda.paper.ts'
+import {buildMeetingHeading, highestSecrecyLabel, loadAgendaViewOptions} from './agenda.paper.ts'
 import {buildMailCalendarEntry, buildReleaseMail} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {awaitsLetterNumber, isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
@@ -41,7 +41,12 @@ type MeetingDocument = Omit<OutgoingDocument, 'unitId' | 'back' | 'recipients'>
  * Returns the IDs of the non-secret items that a recipient may receive. An external address (`reader` is null) could
  * belong to any member, so it gets only items that the sender may read and from which no member is excluded.
  */
-async function findMailableItemIds(db: Reader, row: MeetingRow, sender: Ability, reader: Ability | null): Promise<Set<string>> {
+async function findMailableItemIds(
+  db: Reader,
+  row: MeetingRow,
+  sender: Ability,
+  reader: Ability | null,
+): Promise<Set<string>> {
   const items = (await listVisibleAgendaItems(db, reader ?? sender, row.id)).filter(({secrecy}) => secrecy === 'open')
   const open = new Set(items.map((item) => item.id))
   return reader ? open : open.difference(await findRestrictedItemIds(db, row))
@@ -121,5 +126,13 @@ async function buildMinutesMail(deps: Deps, row: MeetingRow, sender: Ability): P
   }
   const edition = (state === 'sent' ? 1 : 2) + (await countMinutesReopenings(db, minutes.id))
   const over = state === 'sent' && (await findMismatchedVotes(deps, db, row.id)).ids.length > 0
-  return {name: 'minutes', label, edition, over, secret: isInquiryCommittee(row), help: 'dispatch.help.minutes', contentFor}
+  return {
+    name: 'minutes',
+    label,
+    edition,
+    over,
+    secret: isInquiryCommittee(row),
+    help: 'dispatch.help.minutes',
+    contentFor,
+  }
 }

@@ -1,7 +1,7 @@
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {lineMessagePath} from '#services/notifications'
 import {formatDay} from '#thai'
-import {callout, fact, type PageReader, type Panel, type PersonalReader, buildStageProgress} from '#web'
+import {buildStageProgress, callout, fact, type PageReader, type Panel, type PersonalReader} from '#web'
 import {buildAgendaSections} from '../agenda/agenda.page.ts'
 import type {AgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from '../agenda/agenda-change.ts'
@@ -14,12 +14,20 @@ import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
 import {canRecordProceedings, isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
-import {isMeetingFromPaper, isMeetingOver, lastNoticeDay, lastReconveningDate, meetingPath, meetingsPath, roomPath} from './meeting.ts'
+import {instantButton} from './instant-button.ts'
+import {
+  isMeetingFromPaper,
+  isMeetingOver,
+  lastNoticeDay,
+  lastReconveningDate,
+  meetingPath,
+  meetingsPath,
+  roomPath,
+} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
 import {canEditMeeting, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 import {buildLiveStatus} from './now.page.ts'
-import {instantButton} from './press.ts'
 import type {Seat} from './seat.store.ts'
 
 /** The stages of a meeting, from its preparation to its confirmed minutes. */
@@ -82,7 +90,8 @@ export function meetingPage(
   const begins = canEdit && wasInRoom && minutes === null
   const first = firstItemToRead(file)
   // Before the meeting, the main action of a member is to read the agenda.
-  const readAction = first && isCalled && !canEdit ? {href: agendaItemPath(first), label: t('pack.read'), icon: 'eye'} : null
+  const readAction =
+    first && isCalled && !canEdit ? {href: agendaItemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
@@ -104,7 +113,9 @@ export function meetingPage(
         ? mainAction(row, path, reader)
         : readAction,
     begin: begins ? instantButton({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: isPast ? buildPaperMeetingMenu(path, canEdit, t) : buildMenu(row, path, canEdit, minutes?.state !== 'confirmed', reader),
+    menu: isPast
+      ? buildPaperMeetingMenu(path, canEdit, t)
+      : buildMenu(row, path, canEdit, minutes?.state !== 'confirmed', reader),
     now: row.state === 'open' ? buildLiveStatus(file, reader) : null,
     reply: own?.counts && isCalled ? buildReplyButtons(own, replies, row, readAction === null, t) : null,
     changes: changes.map((change) => {
@@ -112,7 +123,8 @@ export function meetingPage(
       return {what: t(key, values), href: changedAgendaItemPath(change), at: change.recordedAt}
     }),
     unseen,
-    reading: first && !isPast ? {first: agendaItemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
+    reading:
+      first && !isPast ? {first: agendaItemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
     goToPage: goToPageForm(row.id, file.pageLabels),
     agenda: buildAgendaSections(file, unconfirmed, canEdit, reader),
     facts: buildMeetingDetails(file, reader),
@@ -141,7 +153,9 @@ function buildMeetingDetails({row}: MeetingFile, {t}: PersonalReader) {
     ),
     fact(t('meeting.field.place'), row.place, {note: row.electronic === 1 ? t('meeting.online') : null}),
     ...(row.link && !isMeetingOver(row) ? [fact(t('meeting.field.link'), t('meeting.join'), {href: row.link})] : []),
-    ...(isMeetingFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
+    ...(isMeetingFromPaper(row)
+      ? []
+      : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
     ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
   ]
 }
@@ -224,7 +238,9 @@ function buildMenu(
     ...(canEdit && (state === 'failed' || state === 'cancelled')
       ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
       : []),
-    ...(canEdit && state === 'called' ? [entry('notice.line.other', lineMessagePath('meeting', path, heldOn), 'link')] : []),
+    ...(canEdit && state === 'called'
+      ? [entry('notice.line.other', lineMessagePath('meeting', path, heldOn), 'link')]
+      : []),
     ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
     ...(canEdit && (state === 'draft' || state === 'called')
@@ -246,7 +262,9 @@ function buildReplyButtons(
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
-  const absences = committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
+  const absences = committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes
+    ? ['cannot', 'substitute']
+    : ['cannot']
   return {
     title: reply ? t(`meeting.said.${reply.answer}`) : t('meeting.reply.asked', {day: row.heldOn, hour: row.startsAt}),
     tone: reply ? answerTones[reply.answer] : 'attention',
@@ -261,7 +279,12 @@ function buildReplyButtons(
 
 type ReplyLink = {address: string; label: string}
 
-function buildMemberRow(seat: Seat, replies: readonly MeetingReplyTable[], replyLink: ReplyLink | null, t: PersonalReader['t']) {
+function buildMemberRow(
+  seat: Seat,
+  replies: readonly MeetingReplyTable[],
+  replyLink: ReplyLink | null,
+  t: PersonalReader['t'],
+) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   return {
     name: seat.name,

@@ -11,7 +11,18 @@ import {
 } from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
-import {type Ctx, correctionForm, redirectAfterChange, field, formGroup, buildTranslatedOptions, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {
+  buildTranslatedOptions,
+  type Ctx,
+  correctionForm,
+  field,
+  formGroup,
+  getPageReader,
+  loadRecordPanels,
+  type Routes,
+  redirectAfterChange,
+  show,
+} from '#web'
 import {agendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {enclosuresNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
@@ -26,35 +37,41 @@ import {invitationTemplate} from './invitation.paper.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
 import {
   meetingFields,
+  meetingNoticeFields,
+  meetingReplyFields,
   newMeetingFields,
   noticeCorrectionFields,
-  meetingNoticeFields,
   postponementFields,
-  meetingReplyFields,
 } from './meeting.fields.ts'
 import {meetingPage} from './meeting.page.ts'
 import {
+  listMeetingReplies,
   listPermittedCommittees,
+  listUpcomingMeetings,
   type MeetingRow,
   meetingsPageSize,
   meetingYears,
-  listUpcomingMeetings,
-  listMeetingReplies,
   visibleMeeting,
   visibleMeetings,
 } from './meeting.store.ts'
 import {
-  meetingReplyAnswers,
   invitationPath,
   isMeetingOver,
   lastNoticeDay,
   lastReconveningDate,
   meetingPath,
+  meetingReplyAnswers,
   meetingSubject,
   meetingsPath,
 } from './meeting.ts'
-import {loadMeetingFile, loadLiveMeeting} from './meeting-file.ts'
-import {requireEditableMeeting, parseOptionalId, canEditMeeting, meetingCrumbs, requireVisibleMeeting} from './meeting-reading.ts'
+import {loadLiveMeeting, loadMeetingFile} from './meeting-file.ts'
+import {
+  canEditMeeting,
+  meetingCrumbs,
+  parseOptionalId,
+  requireEditableMeeting,
+  requireVisibleMeeting,
+} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {meetingsSource} from './meetings.source.ts'
 import {noticeCorrection, postponeMeeting, replyToNotice, sendMeetingNotice} from './notice.actions.ts'
@@ -162,7 +179,11 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
       const inPerson = meetingReplyAnswers.filter((answer) => answer !== 'substitute')
       return committeeRulesFor(row).substitutes
         ? {substitute: {optional: false}}
-        : {answer: {options: buildTranslatedOptions(inPerson, 'meeting.answer', t)}, reason: {optional: false}, substitute: null}
+        : {
+            answer: {options: buildTranslatedOptions(inPerson, 'meeting.answer', t)},
+            reason: {optional: false},
+            substitute: null,
+          }
     },
     suggest(_, {query}) {
       const answer = meetingReplyAnswers.find((each) => each === query.answer)
@@ -215,7 +236,8 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     fields: {reason: field.textarea(2000, {label: 'meeting.field.cancelReason'})},
     version: (row) => row.version,
     page: () => ({grave: true}),
-    run: async (tx, {id}, {reason}, {version}) => deferUndecidedItems(tx, await cancelMeeting(tx, id, {reason, version})),
+    run: async (tx, {id}, {reason}, {version}) =>
+      deferUndecidedItems(tx, await cancelMeeting(tx, id, {reason, version})),
     flash: 'meeting.said.cancelled',
   })
 }
@@ -288,8 +310,14 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     file,
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
-    out: isMeetingOver(row) && canEditMeeting(row, reader) ? await listUnreturnedCopies(deps.db, reader.ability, row.id) : [],
-    unsent: !isMeetingOver(row) && canEditMeeting(row, reader) ? await listUnsentMinutesLinks(deps, file.items, reader.t) : [],
+    out:
+      isMeetingOver(row) && canEditMeeting(row, reader)
+        ? await listUnreturnedCopies(deps.db, reader.ability, row.id)
+        : [],
+    unsent:
+      !isMeetingOver(row) && canEditMeeting(row, reader)
+        ? await listUnsentMinutesLinks(deps, file.items, reader.t)
+        : [],
     unseen: await agendaChangesNotice(deps, row, reader),
     panels: await loadRecordPanels(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await loadTimeline(deps, caller, meetingSubject, row.id, lang, 5),

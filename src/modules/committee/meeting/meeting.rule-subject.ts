@@ -1,11 +1,17 @@
 import {can} from '#core'
-import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
-import {electronicControls, isMeetingFromPaper, isActualEventTime, meetingSubject} from './meeting.ts'
-import {loadPresentOrExcusedMembers, listMeetingDates, type HeldMeeting, listHeldMeetings, findAffectedMeetingIds} from './meeting-facts.store.ts'
+import {electronicControls, isActualEventTime, isMeetingFromPaper, meetingSubject} from './meeting.ts'
+import {
+  findAffectedMeetingIds,
+  type HeldMeeting,
+  listHeldMeetings,
+  listMeetingDates,
+  loadPresentOrExcusedMembers,
+} from './meeting-facts.store.ts'
 import {meetingResolvingForm, minutesFormRuleId} from './resolving-forms.ts'
 import {meetingRuleTerms} from './shares.ts'
 
@@ -99,7 +105,9 @@ function electronicControlFacts({electronic, electronicControls: controls}: Held
   return {
     electronic: electronic === 1,
     procurementItem: electronic === 1 && !recordedControls.includes('no-procurement'),
-    electronicControlsMissing: electronicControls.filter((each) => each !== 'no-procurement' && !recordedControls.includes(each)),
+    electronicControlsMissing: electronicControls.filter(
+      (each) => each !== 'no-procurement' && !recordedControls.includes(each),
+    ),
   }
 }
 
@@ -136,7 +144,8 @@ export const meetingRuleSubject: RuleSubject = {
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
       // Confirmation of the minutes is unknown if the next meeting was recorded from paper, or was held before these
       // paper minutes were entered.
-      const isUnrecorded = next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
+      const isUnrecorded =
+        next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
       if (isMeetingFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
       const absentWithoutReason = Math.max(0, members - (accounted.get(row.id)?.size ?? 0))
@@ -145,7 +154,9 @@ export const meetingRuleSubject: RuleSubject = {
       return {
         ...record,
         // Confirmed minutes can no longer be completed.
-        occurrences: {[minutesFormRuleId]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}]},
+        occurrences: {
+          [minutesFormRuleId]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}],
+        },
         facts: {
           ...dates,
           ...confirmation,

@@ -26,7 +26,8 @@ const meetingSecrecy: Pick<RecordKind, 'isSecret' | 'readable'> = {
     // A withdrawn meeting still appears in lists, and only its removal event says whether it was secret.
     const known =
       row ??
-      (await loadRecordEvents(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload?.before
+      (await loadRecordEvents(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload
+        ?.before
     return Boolean(known?.secret)
   },
   readable: (db, ability) =>
@@ -141,8 +142,15 @@ const upcomingMeetingsQuery = cachedQuery((db: Reader, {rows, today}: {rows: Sql
 )
 
 /** Meetings that are coming or under way, the nearest first. */
-export const listUpcomingMeetings = (db: Reader, ability: Ability, today: string, maxCount: number): Promise<MeetingRow[]> =>
-  upcomingMeetingsQuery(db, {rows: visible(ability, 'read', 'Meeting', 'meeting'), today}).then((all) => all.slice(0, maxCount))
+export const listUpcomingMeetings = (
+  db: Reader,
+  ability: Ability,
+  today: string,
+  maxCount: number,
+): Promise<MeetingRow[]> =>
+  upcomingMeetingsQuery(db, {rows: visible(ability, 'read', 'Meeting', 'meeting'), today}).then((all) =>
+    all.slice(0, maxCount),
+  )
 
 export const meetingsBetween = (
   db: Reader,
@@ -180,7 +188,11 @@ export async function meetingYears(db: Reader, ability: Ability): Promise<number
 export type CommitteeRef = Pick<CommitteeTable, 'id' | 'unitId' | 'name' | 'kind' | 'closedOn'>
 
 /** Lists the committees that the user may read or edit, according to `action`. */
-export const listPermittedCommittees = (db: Reader, ability: Ability, action: 'read' | 'edit'): Promise<CommitteeRef[]> =>
+export const listPermittedCommittees = (
+  db: Reader,
+  ability: Ability,
+  action: 'read' | 'edit',
+): Promise<CommitteeRef[]> =>
   db
     .selectFrom('committee')
     .select(['id', 'unitId', 'name', 'kind', 'closedOn'])
@@ -254,14 +266,18 @@ export const listUnstartedMeetings = (db: Reader, committeeId: string): Promise<
     .execute()
 
 /** Lists the committee's other meetings that have not begun and are dated on or after the given meeting. */
-export const listLaterUnstartedMeetings = async (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+export const listLaterUnstartedMeetings = async (
+  db: Reader,
+  {committeeId, heldOn, id}: MeetingTable,
+): Promise<MeetingTable[]> =>
   (await listUnstartedMeetings(db, committeeId)).filter((each) => each.id !== id && each.heldOn >= heldOn)
 
 const repliesQuery = cachedQuery((db: Reader, {meetingId}: {meetingId: string}) =>
   db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id'),
 )
 
-export const listMeetingReplies = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> => repliesQuery(db, {meetingId})
+export const listMeetingReplies = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> =>
+  repliesQuery(db, {meetingId})
 
 export const deleteMeetingReplies = (db: Writer, meetingId: string) =>
   db.deleteFrom('meetingReply').where('meetingId', '=', meetingId).execute()

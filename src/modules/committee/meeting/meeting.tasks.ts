@@ -1,5 +1,5 @@
 import type {ReadTasks, Task} from '#services/tasks'
-import {listUpcomingMeetings, listMeetingReplies} from './meeting.store.ts'
+import {listMeetingReplies, listUpcomingMeetings} from './meeting.store.ts'
 import {isInquiryCommittee, meetingPath, roomPath} from './meeting.ts'
 import {canEditMeeting} from './meeting-reading.ts'
 import {listSeatsOnDate} from './seat.store.ts'
@@ -12,7 +12,9 @@ const maxUpcomingMeetings = 5
  */
 export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
-  const rows = (await listUpcomingMeetings(db, ability, today, maxUpcomingMeetings)).filter(({state}) => state !== 'draft')
+  const rows = (await listUpcomingMeetings(db, ability, today, maxUpcomingMeetings)).filter(
+    ({state}) => state !== 'draft',
+  )
   const found = await Promise.all(
     rows.map((row) => Promise.all([listSeatsOnDate(db, row.committeeId, row.heldOn), listMeetingReplies(db, row.id)])),
   )

@@ -102,11 +102,14 @@ export const isMeetingFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSent
  * Whether the committee is a fact-finding committee. Such a committee is often named after the accused, so emails and
  * calendars show only the time of its meetings.
  */
-export const isInquiryCommittee = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'
+export const isInquiryCommittee = ({committeeKind}: {committeeKind: string}): boolean =>
+  committeeKind === 'fact-finding'
 
 /**
  * Whether a timestamp is the actual time of an event, so that the minutes may print it. The timestamp of an entry made
  * on another day is not.
  */
-export const isActualEventTime = ({hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>, at: string | null): boolean =>
-  at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)
+export const isActualEventTime = (
+  {hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>,
+  at: string | null,
+): boolean => at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)

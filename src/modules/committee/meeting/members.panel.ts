@@ -5,13 +5,13 @@ import {dispatchPath} from '#services/dispatch'
 import {isMailEnabled} from '#services/mail'
 import {confirmButton, type Panel, type PanelLoader} from '#web'
 import {listAgendaItemPositions, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {numberAgendaItems, agendaItemPath} from '../agenda/agenda-item.ts'
+import {agendaItemPath, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {interestDeclarationPath, isRecusalActive} from '../agenda/recusal.ts'
-import {isRecusalDeclaredBy, isDeclarationRetractable} from '../agenda/recusal-declaration.actions.ts'
+import {isDeclarationRetractable, isRecusalDeclaredBy} from '../agenda/recusal-declaration.actions.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
 import {listDepartedInvitees, releaseMailName} from './leaver.mail.ts'
-import {type MeetingRow, listMeetingReplies, visibleMeeting} from './meeting.store.ts'
+import {listMeetingReplies, type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingSubject} from './meeting.ts'
 import {canEditMeeting} from './meeting-reading.ts'
 import {calculateQuorum} from './procedure.ts'
@@ -24,7 +24,9 @@ export const meetingMemberPanels: PanelLoader = async (deps, caller, {subject, i
   const t = translator(lang)
   return [
     ...(await declarationPanels(deps, caller, row, t)),
-    ...(row.state === 'called' && canEditMeeting(row, caller) ? [await expectedAttendancePanel(deps, caller, row, t)] : []),
+    ...(row.state === 'called' && canEditMeeting(row, caller)
+      ? [await expectedAttendancePanel(deps, caller, row, t)]
+      : []),
   ]
 }
 
@@ -38,7 +40,9 @@ async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t
   const all = await listItemRecusals(db, [...numbers.keys()])
   const declarations = places.flatMap((item) =>
     all
-      .filter((recusal) => recusal.itemId === item.id && isRecusalActive(recusal) && isRecusalDeclaredBy(recusal, actor))
+      .filter(
+        (recusal) => recusal.itemId === item.id && isRecusalActive(recusal) && isRecusalDeclaredBy(recusal, actor),
+      )
       .map(({id, ground}) => {
         const number = numbers.get(item.id) ?? ''
         const retraction = {
@@ -87,7 +91,9 @@ async function expectedAttendancePanel(deps: Deps, {ability}: Caller, row: Meeti
     }),
     leavers: leavers.map(({name}) => name).join(', ') || null,
     release:
-      isMailEnabled(deps) && leavers.length > 0 ? dispatchPath({subject: meetingSubject, id: row.id}, releaseMailName) : null,
+      isMailEnabled(deps) && leavers.length > 0
+        ? dispatchPath({subject: meetingSubject, id: row.id}, releaseMailName)
+        : null,
   }
   return {view: 'committee/meeting/_expected', model}
 }

@@ -4,7 +4,7 @@ import {can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {listAllAgendaItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
-import {syncItemRecusals} from '../agenda/recusal-finding.ts'
+import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {deleteMeetingAttendance, listMeetingAttendance} from '../room/attendance.store.ts'
@@ -12,8 +12,16 @@ import type {MeetingTable} from '../tables.ts'
 import {agendaTemplate} from './agenda.paper.ts'
 import {invitationTemplate} from './invitation.paper.ts'
 import {electronicMeetingColumns, validateMeetingLink, validateMeetingPlace} from './meeting.actions.ts'
-import type {NoticeCorrection, MeetingNoticeInput, PostponementInput, MeetingReplyInput} from './meeting.fields.ts'
-import {loadCommitteeRef, deleteMeetingReplies, findLastMeetingNumber, meetings, meetingReplies, listMeetingReplies, visibleMeeting} from './meeting.store.ts'
+import type {MeetingNoticeInput, MeetingReplyInput, NoticeCorrection, PostponementInput} from './meeting.fields.ts'
+import {
+  deleteMeetingReplies,
+  findLastMeetingNumber,
+  listMeetingReplies,
+  loadCommitteeRef,
+  meetingReplies,
+  meetings,
+  visibleMeeting,
+} from './meeting.store.ts'
 import {isMeetingOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -21,7 +29,12 @@ import {listSeatsOnDate} from './seat.store.ts'
  * Records that the written notice was sent to every member, which also lets the members see the agenda.
  * @throws Refusal invalid: the notice is dated in the future, or later than the law allows with no reason for urgency
  */
-export async function sendMeetingNotice(tx: Tx, deps: Deps, id: string, input: MeetingNoticeInput & OriginalInput): Promise<void> {
+export async function sendMeetingNotice(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: MeetingNoticeInput & OriginalInput,
+): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await validateMeetingNotice(tx, row, input)
@@ -40,7 +53,12 @@ export async function sendMeetingNotice(tx: Tx, deps: Deps, id: string, input: M
   await markItemsAnnounced(tx.db, id, tx.today)
   await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: input.sentOn})
   await archiveIssuedDocument(tx, deps, agendaTemplate, id, {on: input.sentOn})
-  await attachSignedOriginal(tx, deps, {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)}, input)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)},
+    input,
+  )
 }
 
 type Notice = Pick<MeetingNoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -101,7 +119,12 @@ export async function postponeMeeting(
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
   await meetings.change(tx, row, moved, 'postponed', {reason})
   await reissueMeetingNotice(tx, deps, {...row, heldOn}, {on: sentOn, reason})
-  await attachSignedOriginal(tx, deps, {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)}, input)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)},
+    input,
+  )
 }
 
 /** Deletes the members' replies, and issues the invitation and the agenda again. */
@@ -116,7 +139,8 @@ export async function reissueMeetingNotice(
   if (heldOn > tx.today) await deleteMeetingAttendance(tx.db, id)
   // Recusals are checked again, because the committee may have other members on the new date.
   const seats = await listSeatsOnDate(tx.db, committeeId, heldOn)
-  for (const item of await listAllAgendaItems(tx.db, id)) if (item.state === 'waiting') await syncItemRecusals(tx, item, seats)
+  for (const item of await listAllAgendaItems(tx.db, id))
+    if (item.state === 'waiting') await syncItemRecusals(tx, item, seats)
   await archiveIssuedDocument(tx, deps, invitationTemplate, id, issued)
   await archiveIssuedDocument(tx, deps, agendaTemplate, id, issued)
 }

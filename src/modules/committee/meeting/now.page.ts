@@ -2,7 +2,7 @@
 import {type PersonalReader, pageHead} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {formatVoteCount, hasVoteCount} from '../resolution/decided.ts'
+import {formatVoteCount, hasVoteCount} from '../resolution/resolution-wording.ts'
 import {calculateRoomQuorum} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {meetingPath} from './meeting.ts'
@@ -16,7 +16,11 @@ export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: Personal
 })
 
 /** Returns a sentence that says how an agenda item was decided, or null if it has no resolution. */
-export function describeItemOutcome({resolutions}: Pick<LiveMeeting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
+export function describeItemOutcome(
+  {resolutions}: Pick<LiveMeeting, 'resolutions'>,
+  itemId: string,
+  t: PersonalReader['t'],
+) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
   return hasVoteCount(found) ? formatVoteCount(found, t) : t(`resolution.outcome.${found.way}`)
@@ -62,11 +66,17 @@ export function buildLiveStatus(sitting: LiveMeeting, {t}: PersonalReader) {
       row.state === 'open' && !isWithheld
         ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
         : null,
-    last: last ? {...itemRow(last), outcome: describeItemOutcome(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
+    last: last
+      ? {...itemRow(last), outcome: describeItemOutcome(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)}
+      : null,
   }
 }
 
-export const quorumValues = ({entitled, present, needed}: ReturnType<typeof calculateRoomQuorum>) => ({entitled, present, needed})
+export const quorumValues = ({entitled, present, needed}: ReturnType<typeof calculateRoomQuorum>) => ({
+  entitled,
+  present,
+  needed,
+})
 
 export function liveMeetingPage(sitting: LiveMeeting, reader: PersonalReader) {
   return {

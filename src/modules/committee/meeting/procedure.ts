@@ -39,7 +39,8 @@ export function isMotionCarried({for: pro, against, casting}: MotionVotes): bool
   return pro > against
 }
 
-export const isTiedVote = ({for: pro, against}: Pick<MotionVotes, 'for' | 'against'>): boolean => pro === against && pro > 0
+export const isTiedVote = ({for: pro, against}: Pick<MotionVotes, 'for' | 'against'>): boolean =>
+  pro === against && pro > 0
 
 /** A challenged member may stay if two thirds of the others agree by secret ballot (s.15). */
 export const staysAfterChallenge = (votesFor: number, unchallenged: number): boolean =>

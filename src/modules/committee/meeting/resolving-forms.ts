@@ -1,11 +1,11 @@
 // Finds the form on which a user can fix an unmet compliance rule about a meeting or its minutes.
 import {can, type Reader} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {listConfirmingMeetings} from '../minutes/minutes.store.ts'
 import {minutesCompletionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
-import {isMeetingFromPaper, isActualEventTime, meetingPath} from './meeting.ts'
-import {loadPresentOrExcusedMembers, type HeldMeeting, listHeldMeetings} from './meeting-facts.store.ts'
+import {isActualEventTime, isMeetingFromPaper, meetingPath} from './meeting.ts'
+import {type HeldMeeting, listHeldMeetings, loadPresentOrExcusedMembers} from './meeting-facts.store.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
 export const minutesFormRuleId = 'prime-minister/minutes-form-11'
@@ -32,7 +32,9 @@ async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<Resol
   if (minutesState === null) return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
   if (minutesState !== 'sent') return `${minutesPath(id)}#page-actions`
-  return (await listConfirmingMeetings(db, meeting)).length > 0 ? `${minutesPath(id)}/confirmation` : {waitsFor: 'meeting'}
+  return (await listConfirmingMeetings(db, meeting)).length > 0
+    ? `${minutesPath(id)}/confirmation`
+    : {waitsFor: 'meeting'}
 }
 
 export async function meetingResolvingForm(

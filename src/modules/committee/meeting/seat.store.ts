@@ -3,7 +3,7 @@
 import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {formerOfficialNames} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {type SeatWithHolder, resolveSeatHolders, listCommitteeSeats} from '../committee/member.store.ts'
+import {listCommitteeSeats, resolveSeatHolders, type SeatWithHolder} from '../committee/member.store.ts'
 import {isSeatOccupiedOn} from '../committee/member.ts'
 import {meetingSubject} from './meeting.ts'
 
@@ -23,7 +23,12 @@ export type Seat = Pick<SeatWithHolder, 'id' | 'committeeId' | 'capacity' | 'pos
  */
 export const listSeatsOnDate = cached(readSeats)
 
-async function readSeats(db: Reader, committeeId: string, day: Day, attendedSeatIds: readonly string[] = []): Promise<Seat[]> {
+async function readSeats(
+  db: Reader,
+  committeeId: string,
+  day: Day,
+  attendedSeatIds: readonly string[] = [],
+): Promise<Seat[]> {
   const all = await listCommitteeSeats(db, [committeeId])
   const seats = await resolveSeatHolders(
     db,
@@ -31,7 +36,9 @@ async function readSeats(db: Reader, committeeId: string, day: Day, attendedSeat
     day,
   )
   // If a vacant seat has attendance, it was vacated only later that day, so its holder of the day before is used.
-  const vacated = all.filter(({id}) => attendedSeatIds.includes(id) && seats.some((seat) => seat.id === id && seat.name === null))
+  const vacated = all.filter(
+    ({id}) => attendedSeatIds.includes(id) && seats.some((seat) => seat.id === id && seat.name === null),
+  )
   const earlier = vacated.length > 0 ? await resolveSeatHolders(db, vacated, addDays(day, -1)) : []
   const then = seats.map((seat) => earlier.find(({id}) => id === seat.id) ?? seat)
   const officialIds = attendedSeatIds.length > 0 ? then.flatMap(({officialId}) => officialId ?? []) : []

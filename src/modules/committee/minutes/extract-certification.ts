@@ -7,8 +7,8 @@ import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
 import {spaceBeforeAbbreviation} from '../committee/committee.ts'
-import {hasUnfilledBlank} from '../resolution/decided.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
+import {hasUnfilledBlank} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {minutesExtractPath} from './minutes.paper.ts'
 
@@ -33,7 +33,10 @@ export async function loadExtractCertification(db: Reader, extract: Extract, {ab
     ...obstacles.map((key) => signerNote(t, {key}, agendaItemPath(item))),
     ...candidates
       .filter((party) => party !== accused)
-      .map(({id, name}) => ({text: t('minutes.extractFor', {name}), href: withQuery(minutesExtractPath(item), {party: id})})),
+      .map(({id, name}) => ({
+        text: t('minutes.extractFor', {name}),
+        href: withQuery(minutesExtractPath(item), {party: id}),
+      })),
   ]
   const secretary = await findSeatHolderName(db, item.committeeId, secretaryCapacities, today)
   const isConcerned = secretary !== null && parties.some(({name}) => isSameName(name, secretary))

@@ -4,8 +4,8 @@ import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import {translator} from '#core'
 import {frozenJsonReader} from '#lib'
-import {prefixWithLabel, bangkokDateTime, formatDay} from '#thai'
-import {parseNameLines, agendaParts} from '../agenda/agenda-item.ts'
+import {bangkokDateTime, formatDay, prefixWithLabel} from '#thai'
+import {agendaParts, parseNameLines} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {withheldItemsText} from '../agenda/withheld-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
@@ -15,21 +15,26 @@ import {isActualEventTime} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {formatVoteCount, formatResolutionLines, isNotingResolution, outvotedSide, notedWording} from '../resolution/decided.ts'
+import {
+  formatResolutionLines,
+  formatVoteCount,
+  isNotingResolution,
+  notedWording,
+  outvotedSide,
+} from '../resolution/resolution-wording.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
-  summarizeMemberAttendance,
-  inDiscussionOrder,
-  openingPresider,
-  findPastItemPresider,
-  calculateRoomQuorum,
-  type RoomAttendance,
   attendanceAt,
   attendanceDuringItem,
+  calculateRoomQuorum,
+  findPastItemPresider,
+  inDiscussionOrder,
   listParticipants,
+  openingPresider,
+  type RoomAttendance,
+  summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
-
 
 const thai = translator('th')
 const unrecorded = '(ไม่ได้บันทึก)'
@@ -73,7 +78,9 @@ function describeProceedings(file: MeetingFile, guests: string | null) {
   const line = (seat: Seat) => {
     const note = came(seat) ? attendanceNote(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
     const post = seat.post !== seat.name && seat.post
-    const who = [attendeeName(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
+    const who = [attendeeName(file, seat), post, thai(`committee.capacity.${seat.capacity}`)]
+      .filter(Boolean)
+      .join(' – ')
     return note ? `${who} (${note})` : who
   }
   const hour = (at: string | null) => (at && isActualEventTime(row, at) ? formatOfficialTime(at) : unrecorded)
@@ -129,7 +136,12 @@ export type MinutesDocument = z.infer<typeof minutesDocumentSchema>
 
 export const readMinutesDocument = frozenJsonReader('minutes document', minutesDocumentSchema)
 
-export type MinutesSourceRecords = {file: MeetingFile; minutes: MinutesTable; ballots: BallotTable[]; tasks: ResolutionTaskTable[]}
+export type MinutesSourceRecords = {
+  file: MeetingFile
+  minutes: MinutesTable
+  ballots: BallotTable[]
+  tasks: ResolutionTaskTable[]
+}
 
 export function buildMinutesDocument(recorded: MinutesSourceRecords): MinutesDocument {
   const {file, minutes} = recorded
@@ -193,13 +205,20 @@ function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords)
 /**
  * Returns the lines that say which attendees took no part in an item, and who presided over it if the presider changed.
  */
-function describeItemParticipation(item: AgendaItemTable, room: RoomAttendance, recusals: RecusalTable[], file: MeetingFile) {
+function describeItemParticipation(
+  item: AgendaItemTable,
+  room: RoomAttendance,
+  recusals: RecusalTable[],
+  file: MeetingFile,
+) {
   const participants = listParticipants(room, recusals)
   const seat = findPastItemPresider(participants, item, file.row)
   const presider = seat && attendeeName(room, seat)
   const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
   const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
-  const away = came.filter((each) => each.counts && !participants.includes(each) && !recusalsOf(each).some(isRecusalActive))
+  const away = came.filter(
+    (each) => each.counts && !participants.includes(each) && !recusalsOf(each).some(isRecusalActive),
+  )
   return [
     ...came.flatMap((each) => recusalsOf(each).map((recusal) => `${attendeeName(room, each)} ${recusalText(recusal)}`)),
     away.length > 0 && `ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้: ${away.map((each) => attendeeName(file, each)).join(', ')}`,
@@ -213,7 +232,11 @@ function recusalText({kept, ground, keepVotesFor, keepVotesOf}: RecusalTable): s
   return `${what} (${thai(`meeting.ground.${ground}`)})${ballot}`
 }
 
-function buildResolutionLines(vote: ResolutionTable, room: RoomAttendance, {ballots, tasks}: MinutesSourceRecords): string[] {
+function buildResolutionLines(
+  vote: ResolutionTable,
+  room: RoomAttendance,
+  {ballots, tasks}: MinutesSourceRecords,
+): string[] {
   const cast = ballots.filter(({resolutionId}) => resolutionId === vote.id)
   const name = ({memberId}: BallotTable) =>
     room.seats.flatMap((seat) => (seat.id === memberId ? attendeeName(room, seat) : [])).join()

@@ -1,6 +1,6 @@
 // The form fields and actions of minutes, from drafting to confirmation.
 import {assertUnchanged, type Deps, insertOrRefuse, systemActor, type Tx, translator} from '#core'
-import {conflict, forbidden, pluckIds, invalidField, notFound, orNotFound} from '#lib'
+import {conflict, forbidden, invalidField, notFound, orNotFound, pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
 import {agendaItems, findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
@@ -16,13 +16,13 @@ import {resolutionOfItem} from '../resolution/resolution.store.ts'
 import {conflictWithValues} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import {
-  minutesEntity,
   listBallotsOfResolutions,
-  type MinutesComment,
   listConfirmingMeetings,
-  minutesToConfirm,
-  minutesRemarks,
   listTasksOfResolutions,
+  type MinutesComment,
+  minutesEntity,
+  minutesRemarks,
+  minutesToConfirm,
   unansweredRemarks,
   visibleMinutes,
 } from './minutes.store.ts'
@@ -126,7 +126,8 @@ export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}
   const sent = row.document === null ? null : readMinutesDocument(row.document)
   const staff = sent?.attending.filter((line) => !parseNameLines(row.guests).includes(line)) ?? []
   const document =
-    sent && JSON.stringify({...sent, ...pickMinutesFrame(input), attending: [...staff, ...parseNameLines(input.guests)]})
+    sent &&
+    JSON.stringify({...sent, ...pickMinutesFrame(input), attending: [...staff, ...parseNameLines(input.guests)]})
   await minutesEntity.change(tx, row, {...input, document}, 'edited')
 }
 
@@ -187,14 +188,23 @@ export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}
  * Withdraws the user's own remark on the minutes, together with its answer.
  * @throws Refusal forbidden; conflict: the minutes are confirmed
  */
-export async function withdrawMinutesRemark(tx: Tx, {id, minutesId, accountId}: MinutesComment, reason: string): Promise<void> {
+export async function withdrawMinutesRemark(
+  tx: Tx,
+  {id, minutesId, accountId}: MinutesComment,
+  reason: string,
+): Promise<void> {
   if (accountId !== tx.actor.accountId) throw forbidden()
   const row = await minutesEntity.locked(tx, minutesId, null)
   if (row.state !== 'sent') throw conflict('minutes.problem.notOpenForRemarks')
   tx.require('comment', minutesSubject, row)
   const remark = await minutesRemarks.locked(tx, id, null)
   const before = {remark: remark.text, ...(remark.answer && {remarkAnswer: remark.answer})}
-  await minutesRemarks.remove(tx, remark, 'remark-withdrawn', {...remarkEventSubject(remark), unitId: row.unitId, before, reason})
+  await minutesRemarks.remove(tx, remark, 'remark-withdrawn', {
+    ...remarkEventSubject(remark),
+    unitId: row.unitId,
+    before,
+    reason,
+  })
 }
 
 /**
@@ -284,5 +294,10 @@ export async function buildFullMinutes({db, today}: Pick<Tx, 'db' | 'today'>, de
   const reader = {actor: systemActor, ability, lang: 'th' as const, today, t: translator('th')}
   const file = await loadMeetingFile({db, keys: deps.keys}, meeting, reader)
   const ids = pluckIds(file.resolutions)
-  return buildMinutesDocument({file, minutes, ballots: await listBallotsOfResolutions(db, ids), tasks: await listTasksOfResolutions(db, ids)})
+  return buildMinutesDocument({
+    file,
+    minutes,
+    ballots: await listBallotsOfResolutions(db, ids),
+    tasks: await listTasksOfResolutions(db, ids),
+  })
 }

@@ -1,15 +1,22 @@
 import {can} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PersonalReader, pageHead} from '#web'
+import {instantButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {canEditMeeting, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
-import {instantButton} from '../meeting/press.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {MinutesComment} from './minutes.store.ts'
-import {minutesCompletionPath, minutesPath, minutesSubject, minutesTones, noCorrectionsRemark, findNonStandardTerms} from './minutes.ts'
+import {
+  findNonStandardTerms,
+  minutesCompletionPath,
+  minutesPath,
+  minutesSubject,
+  minutesTones,
+  noCorrectionsRemark,
+} from './minutes.ts'
 import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
 
 export type MinutesPageData = {
@@ -45,7 +52,10 @@ export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
     remark: remarks ? `${path}/remarks` : null,
     agree:
       remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
-        ? instantButton({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: noCorrectionsRemark}}, t)
+        ? instantButton(
+            {action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: noCorrectionsRemark}},
+            t,
+          )
         : null,
     notices: canEdit
       ? [...voteNotices(read, t), ...awaitingMeetingNotices(read, t), ...wordingNotices(document, t)]
@@ -81,7 +91,8 @@ export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
   }
 }
 
-const formatOptionalDate = (day: string | null, {lang}: PersonalReader) => (day === null ? null : formatDay(day, lang, 'long'))
+const formatOptionalDate = (day: string | null, {lang}: PersonalReader) =>
+  day === null ? null : formatDay(day, lang, 'long')
 
 export const listMinutesItems = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 

@@ -28,7 +28,6 @@ export const minutesConfirmationStatus = (minutes: MinutesTable) => ({
   confirmation: confirmationSentence(minutes),
 })
 
-
 const thai = translator('th')
 
 export const minutesExtractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>

@@ -1,42 +1,62 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, pluckIds, notFound, once, orNotFound} from '#lib'
+import {conflict, forbidden, notFound, once, orNotFound, pluckIds} from '#lib'
 import {showDocument, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {type Ctx, correctionReason, formGroup, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
-import {listAgendaItemPositions, findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
+import {
+  type Ctx,
+  correctionReason,
+  formGroup,
+  getPageReader,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
+import {findVisibleAgendaItem, listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
 import {numberAgendaItems} from '../agenda/agenda-item.ts'
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
 import {highestSecrecyLabel} from '../meeting/agenda.paper.ts'
-import {type MeetingRow, findNextMeeting} from '../meeting/meeting.store.ts'
+import {findNextMeeting, type MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {loadMeetingFile} from '../meeting/meeting-file.ts'
-import {requireEditableMeeting, canEditMeeting, meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
+import {
+  canEditMeeting,
+  meetingCrumbs,
+  requireEditableMeeting,
+  requireVisibleMeeting,
+} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
 import {loadExtractCertification} from './extract-certification.ts'
 import {
-  remarkAnswerFields,
   answerMinutesRemark,
+  assertMeetingNeedsMinutes,
   beginMinutes,
-  minutesCommentFields,
   commentOnMinutes,
-  minutesCompletionFields,
-  minutesConfirmationFields,
   confirmMinutes,
   discussionFields,
   editDiscussion,
   editMinutes,
+  minutesCommentFields,
+  minutesCompletionFields,
+  minutesConfirmationFields,
   minutesFields,
   recordMinutesCompletion,
-  assertMeetingNeedsMinutes,
+  remarkAnswerFields,
   sendMinutes,
   withdrawMinutesRemark,
 } from './minutes.actions.ts'
 import {listMinutesItems, minutesPage} from './minutes.page.ts'
-import {minutesConfirmationStatus, buildMinutesExtractSheet, sealOfMinutes} from './minutes.paper.ts'
-import {listBallotsOfResolutions, listConfirmingMeetings, listTasksOfResolutions, listVisibleMinutesComments, visibleMinutes} from './minutes.store.ts'
+import {buildMinutesExtractSheet, minutesConfirmationStatus, sealOfMinutes} from './minutes.paper.ts'
+import {
+  listBallotsOfResolutions,
+  listConfirmingMeetings,
+  listTasksOfResolutions,
+  listVisibleMinutesComments,
+  visibleMinutes,
+} from './minutes.store.ts'
 import {minutesCompletionPath, minutesPath, minutesSubject} from './minutes.ts'
-import {parseStoredMinutes, buildMinutesCopy, buildMinutesDocument} from './minutes-document.ts'
+import {buildMinutesCopy, buildMinutesDocument, parseStoredMinutes} from './minutes-document.ts'
 
 const minutesRoute = minutesPath(':id')
 
@@ -59,7 +79,11 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     above: ({meeting}, t) => [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesPath(meeting.id)}],
   })
   const editable = async (ctx: Ctx) => withMinutes(ctx, deps, await requireEditableMeeting(ctx, deps))
-  form('beginning', {postTo: minutesRoute, run: (tx, {meeting}) => beginMinutes(tx, meeting.id), flash: 'minutes.said.begun'})
+  form('beginning', {
+    postTo: minutesRoute,
+    run: (tx, {meeting}) => beginMinutes(tx, meeting.id),
+    flash: 'minutes.said.begun',
+  })
   form('sending', {
     postTo: `${minutesRoute}/sending`,
     run: (tx, {meeting}) => sendMinutes(tx, deps, meeting.id),
@@ -95,7 +119,9 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     path: `${minutesRoute}/items/:item`,
     async load(ctx: Ctx) {
       const {meeting, minutes} = await editable(ctx)
-      const item = orNotFound(await findVisibleAgendaItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item)))
+      const item = orNotFound(
+        await findVisibleAgendaItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item)),
+      )
       return {meeting, minutes, item}
     },
     requireOpen: requireUnconfirmed,
@@ -137,7 +163,8 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     values: ({remark}) => remark(),
     version: async ({remark}) => (await remark()).version,
     page: async ({remark}) => ({lead: (await remark()).text}),
-    run: (tx, {meeting}, input, {param, version}) => answerMinutesRemark(tx, meeting.id, param('remark'), {...input, version}),
+    run: (tx, {meeting}, input, {param, version}) =>
+      answerMinutesRemark(tx, meeting.id, param('remark'), {...input, version}),
     flash: 'minutes.said.answered',
   })
   form('confirmation', {

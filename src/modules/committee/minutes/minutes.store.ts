@@ -67,7 +67,11 @@ export async function minutesToConfirm(
 export type MinutesComment = MinutesCommentTable & {memberName: string; accountId: string | null}
 
 /** Members' remarks in the order of writing, without those about items hidden from the reader. */
-export const listVisibleMinutesComments = (db: Reader, minutesId: string, itemIds: readonly string[]): Promise<MinutesComment[]> =>
+export const listVisibleMinutesComments = (
+  db: Reader,
+  minutesId: string,
+  itemIds: readonly string[],
+): Promise<MinutesComment[]> =>
   db
     .selectFrom('minutesComment')
     .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
@@ -158,7 +162,11 @@ export const unansweredRemarks = (db: Reader, minutesId: string): Promise<Unansw
     .execute()
 
 /** Lists the unanswered remarks on the minutes, except those about items that the user may not read. */
-export async function listVisibleUnansweredRemarks(db: Reader, ability: Ability, minutesId: string): Promise<UnansweredRemark[]> {
+export async function listVisibleUnansweredRemarks(
+  db: Reader,
+  ability: Ability,
+  minutesId: string,
+): Promise<UnansweredRemark[]> {
   const waiting = await unansweredRemarks(db, minutesId)
   const about = waiting.flatMap(({itemId}) => itemId ?? [])
   if (about.length === 0) return waiting
@@ -218,7 +226,8 @@ async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, stri
 export const countMinutesReopenings = async (db: Reader, id: string): Promise<number> =>
   (await listMinutesEvents(db, id, 'reopened')).length
 
-export const findLastConfirmationEvent = async (db: Reader, id: string) => (await listMinutesEvents(db, id, 'confirmed')).at(-1)
+export const findLastConfirmationEvent = async (db: Reader, id: string) =>
+  (await listMinutesEvents(db, id, 'confirmed')).at(-1)
 
 function listMinutesEvents(db: Reader, id: string, what: string) {
   return db

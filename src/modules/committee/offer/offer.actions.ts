@@ -7,11 +7,18 @@ import {field, type Input, type VersionedInput} from '#web'
 import {requiredText, requiredTickedIds} from '#web/fields'
 import {lockMeetingAgenda, putOnAgenda} from '../agenda/agenda-item.actions.ts'
 import {agendaPartField} from '../agenda/agenda-item.fields.ts'
-import {findInterestConflictsByMatter} from '../agenda/recusal-finding.ts'
+import {findInterestConflictsByMatter} from '../agenda/recusal-detection.ts'
 import {lockCommitteeRow} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
-import {agendaOffers, committeesOfProvince, type OfferRow, listOffersOfRecords, listUndecidedRecords, waitingOffers} from './offer.store.ts'
-import {parseConcernedPeople, offerKinds} from './offer.ts'
+import {
+  agendaOffers,
+  committeesOfProvince,
+  listOffersOfRecords,
+  listUndecidedRecords,
+  type OfferRow,
+  waitingOffers,
+} from './offer.store.ts'
+import {offerKinds, parseConcernedPeople} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
@@ -36,8 +43,10 @@ type OfferCaller = Pick<Caller, 'ability' | 'actor'>
  * Lists the proposed agenda items that wait for this secretary. Items that concern the secretary or a relative are left
  * to another secretary.
  */
-export const listOffersForSecretary = async (of: {db: Reader; today: Day}, {ability, actor}: OfferCaller): Promise<OfferRow[]> =>
-  excludeConflictedOffers(of, actor, await waitingOffers(of.db, ability))
+export const listOffersForSecretary = async (
+  of: {db: Reader; today: Day},
+  {ability, actor}: OfferCaller,
+): Promise<OfferRow[]> => excludeConflictedOffers(of, actor, await waitingOffers(of.db, ability))
 
 export async function excludeConflictedOffers<Row extends OfferTable>(
   of: {db: Reader; today: Day},
@@ -140,7 +149,12 @@ export async function placeOffer(tx: Tx, id: string, {meetingId, part, version}:
   return {id: await addOfferToAgenda(tx, offer, meeting, Number(part)), meetingId}
 }
 
-export async function addOfferToAgenda(tx: Tx, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
+export async function addOfferToAgenda(
+  tx: Tx,
+  offer: OfferTable,
+  meeting: MeetingTable,
+  part: number,
+): Promise<string> {
   const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
   const matter = {
     part,

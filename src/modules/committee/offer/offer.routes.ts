@@ -6,11 +6,11 @@ import {
   type Ctx,
   field,
   formGroup,
+  getPageReader,
   type PersonalReader,
   pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
   translatorFor,
 } from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
@@ -19,17 +19,17 @@ import {type CommitteeRef, listUpcomingMeetings} from '../meeting/meeting.store.
 import {meetingsPath} from '../meeting/meeting.ts'
 import {meetingName} from '../meeting/meeting-reading.ts'
 import {
-  requireOfferKind,
-  offerFields,
-  offerRecords,
   listOffersForSecretary,
-  placeOffer,
+  offerFields,
   offerPlacementFields,
+  offerRecords,
+  placeOffer,
   refuseOffer,
+  requireOfferKind,
   withdrawOffer,
 } from './offer.actions.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
-import {parseConcernedPeople, offerKinds, offerPath, offersPath} from './offer.ts'
+import {offerKinds, offerPath, offersPath, parseConcernedPeople} from './offer.ts'
 
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
 function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, AgendaProposalKind>, reader: PersonalReader) {

@@ -16,7 +16,8 @@ export const offerTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const parseConcernedPeople = ({concerned}: Pick<OfferTable, 'concerned'>): AffectedPerson[] => readJson(concerned)
+export const parseConcernedPeople = ({concerned}: Pick<OfferTable, 'concerned'>): AffectedPerson[] =>
+  readJson(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */
 export const offerKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>

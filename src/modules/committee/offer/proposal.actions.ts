@@ -1,6 +1,6 @@
 import {type Caller, can, type Reader, type Tx} from '#core'
 import {conflict, newId, notFound} from '#lib'
-import {splitNameAndPositionNumber, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#modules/personnel'
 import type {AffectedPerson} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {parseNameLines} from '../agenda/agenda-item.ts'

@@ -5,27 +5,39 @@ import {
   confirmButton,
   field,
   formGroup,
+  getPageReader,
   type PersonalReader,
   pageHead,
   type Routes,
-  getPageReader,
   show,
 } from '#web'
 import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listLaterCarriedItems} from '../agenda/papers.store.ts'
-import {actingMemberChoice, actingMemberField, validateDateNotInFuture, paperDayField, requireActingMembers} from '../committee/acting-member.ts'
+import {
+  actingMemberChoice,
+  actingMemberField,
+  paperDayField,
+  requireActingMembers,
+  validateDateNotInFuture,
+} from '../committee/acting-member.ts'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
+import {instantButton} from '../meeting/instant-button.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {meetingName} from '../meeting/meeting-reading.ts'
 import {agendaItemBadge} from '../meeting/now.page.ts'
-import {instantButton} from '../meeting/press.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {excludeConflictedOffers} from './offer.actions.ts'
 import {offerPath, offerTones} from './offer.ts'
-import {acknowledgeProposalOutcome, isProposer, proposeAgendaItem, findEligibleProposers, withdrawMemberProposal} from './proposal.actions.ts'
+import {
+  acknowledgeProposalOutcome,
+  findEligibleProposers,
+  isProposer,
+  proposeAgendaItem,
+  withdrawMemberProposal,
+} from './proposal.actions.ts'
 import {listMemberProposals} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
@@ -147,7 +159,10 @@ export function proposalRoutes(router: Routes, deps: Deps): void {
       if (committee.closedOn !== null) throw conflict('committee.problem.isClosed')
     },
     fields,
-    adapt: ({acting}) => ({memberId: actingMemberChoice(acting), proposedOn: acting.isSecretary ? paperDayField : null}),
+    adapt: ({acting}) => ({
+      memberId: actingMemberChoice(acting),
+      proposedOn: acting.isSecretary ? paperDayField : null,
+    }),
     suggest: () => ({proposedOn: deps.clock.today()}),
     check: ({proposedOn}) => validateDateNotInFuture('proposedOn', proposedOn, deps.clock.today()),
     page: ({acting}, t) => (acting.isSecretary ? {title: t('memberProposal.enter')} : {}),

@@ -6,20 +6,24 @@ import type {AffectedPerson} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {listItemRecusals, listCommitteeSecretaries} from '../agenda/recusal.store.ts'
+import {listCommitteeSecretaries, listItemRecusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, type RecusablePerson} from '../agenda/recusal.ts'
-import {syncItemRecusals} from '../agenda/recusal-finding.ts'
+import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {addOfferToAgenda} from './offer.actions.ts'
 import {agendaOffers} from './offer.store.ts'
 import {parseConcernedPeople} from './offer.ts'
-import {type OfferedMatter, listScheduledMeetings} from './source.store.ts'
+import {listScheduledMeetings, type OfferedMatter} from './source.store.ts'
 import type {OfferTable} from './tables.ts'
 
 type SecretMatterInput = Pick<OfferTable, 'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'>
 
-export async function offerSecretMatter(tx: Tx, to: {id: string; unitId: string; name: string}, matter: SecretMatterInput) {
+export async function offerSecretMatter(
+  tx: Tx,
+  to: {id: string; unitId: string; name: string},
+  matter: SecretMatterInput,
+) {
   const row = {...matter, committeeId: to.id, unitId: to.unitId, secrecy: 'secret', concerned: '[]'}
   await agendaOffers.add(tx, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
 }
@@ -34,7 +38,10 @@ export type MatterRecipient = RecusablePerson & {keeps: boolean; out: string | n
  * Lists everyone who could see the matter: the secretaries, the current members, and the members on the dates of its
  * meetings.
  */
-export async function listMatterRecipients({db, today}: {db: Reader; today: Day}, {offer, items}: OfferedMatter): Promise<MatterRecipient[]> {
+export async function listMatterRecipients(
+  {db, today}: {db: Reader; today: Day},
+  {offer, items}: OfferedMatter,
+): Promise<MatterRecipient[]> {
   const days = [...new Set([today, ...items.map(({heldOn}) => heldOn)])]
   const seats = (await Promise.all(days.map((day) => listSeatsOnDate(db, offer.committeeId, day)))).flat()
   const recusals = await listItemRecusals(db, [items.at(-1)?.id ?? ''])
@@ -59,7 +66,11 @@ function mergeNewParties(known: readonly AffectedPerson[], people: readonly Affe
 }
 
 /** Adds people as parties to an undecided matter, so that they and their relatives are recused. */
-export async function addMatterParties(tx: Tx, matter: OfferedMatter, people: readonly AffectedPerson[]): Promise<void> {
+export async function addMatterParties(
+  tx: Tx,
+  matter: OfferedMatter,
+  people: readonly AffectedPerson[],
+): Promise<void> {
   const {offer} = matter
   const concerned = offer.state === 'waiting' && mergeNewParties(parseConcernedPeople(offer), people)
   if (concerned) await agendaOffers.update(tx, offer, {concerned: JSON.stringify(concerned)})

@@ -2,9 +2,9 @@
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {addresseeName, signerCaveat} from './letter.page.ts'
-import {type LetterWithDocument, filterUnreportedVisits} from './letter.ts'
+import {filterUnreportedVisits, type LetterWithDocument} from './letter.ts'
 import type {OversightPlan} from './oversight.page.ts'
-import {splitVisitorNames, oversightYearPath} from './oversight.ts'
+import {oversightYearPath, splitVisitorNames} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 const thai = translator('th')
@@ -77,7 +77,8 @@ export function buildHalfYearReport({committee, year, half, chair, today, ...all
 }
 
 function describeVisit(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
-  const owed = filterUnreportedVisits([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
+  const owed =
+    filterUnreportedVisits([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
   return {
     head: `ลงพื้นที่วันที่ ${formatLongDate(visit.visitedOn)}`,
     visitors: `ผู้ลงพื้นที่ ${splitVisitorNames(visit.visitors).join(', ')}`,
@@ -92,5 +93,6 @@ const describeLetter = (row: LetterWithDocument, project: OversightProjectTable)
     `หนังสือที่ ${row.letter} ลงวันที่ ${formatLongDate(row.sentOn)}`,
   text: row.text,
   caveat: signerCaveat(row, thai),
-  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${formatLongDate(row.answeredOn)}: ${row.answer}`,
+  answer:
+    row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${formatLongDate(row.answeredOn)}: ${row.answer}`,
 })

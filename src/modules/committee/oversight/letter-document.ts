@@ -1,7 +1,13 @@
 // Loads details from a letter's archived document (addressee and signer's changes), which pages and reports show beside
 // its recorded text.
 import type {Reader} from '#core'
-import {loadDocumentEdition, listDocumentEditions, loadLastEditionModel, findSignedOriginal, readArchivedModel} from '#services/documents'
+import {
+  findSignedOriginal,
+  listDocumentEditions,
+  loadDocumentEdition,
+  loadLastEditionModel,
+  readArchivedModel,
+} from '#services/documents'
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
 /**
@@ -36,7 +42,8 @@ export async function wasReaddressed(db: Reader, letterId: string): Promise<bool
   const addressees = new Set<string>()
   for (const {edition} of await listDocumentEditions(db, letterDocumentKind, letterId))
     addressees.add(
-      (readArchivedModel((await loadDocumentEdition(db, letterDocumentKind, letterId, edition)).model) as {to: string}).to,
+      (readArchivedModel((await loadDocumentEdition(db, letterDocumentKind, letterId, edition)).model) as {to: string})
+        .to,
     )
   return addressees.size > 1
 }

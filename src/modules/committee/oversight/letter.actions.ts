@@ -1,11 +1,17 @@
 import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
-import {archiveIssuedDocument, attachSignedOriginal, loadDocumentEdition, listDocumentEditions, type OriginalInput} from '#services/documents'
-import {updateAnswerFiles, removeAnswerFiles} from '../assignment/assignment.actions.ts'
+import {
+  archiveIssuedDocument,
+  attachSignedOriginal,
+  listDocumentEditions,
+  loadDocumentEdition,
+  type OriginalInput,
+} from '#services/documents'
+import {removeAnswerFiles, updateAnswerFiles} from '../assignment/assignment.actions.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
 import {oversightLetterTemplate} from './letter.paper.ts'
-import {oversightLetters, listLettersAndDrafts} from './letter.store.ts'
+import {listLettersAndDrafts, oversightLetters} from './letter.store.ts'
 import {draftLetterNumber, isDraftLetter} from './letter.ts'
 import {lockEditableProject} from './oversight.actions.ts'
 import type {OversightAnswerInput, OversightLetterInput} from './oversight.fields.ts'
@@ -83,7 +89,12 @@ export async function changeOversightLetter(
 ): Promise<void> {
   const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
   const sentOn = input.sentOn ?? row.sentOn
-  const changes = {...input, ...(await findAnsweringUnit(tx, unitId, input)), letter: input.letter ?? row.letter, sentOn}
+  const changes = {
+    ...input,
+    ...(await findAnsweringUnit(tx, unitId, input)),
+    letter: input.letter ?? row.letter,
+    sentOn,
+  }
   const isIssuing = isDraftLetter(row) && !isDraftLetter(changes)
   await oversightLetters.change(tx, row, changes, isIssuing ? sentEvent(row.visitId) : 'letter-changed', {unitId})
   const [first] = await listDocumentEditions(tx.db, oversightLetterTemplate.name, row.id)

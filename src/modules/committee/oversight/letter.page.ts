@@ -14,7 +14,9 @@ export function addresseeName(
   t: Translate,
 ): string {
   if (addressee === 'governor') return t('oversight.addressee.governor')
-  return !document || document.to === agencyHeadLabel(project, translator('th')) ? agencyHeadLabel(project, t) : document.to
+  return !document || document.to === agencyHeadLabel(project, translator('th'))
+    ? agencyHeadLabel(project, t)
+    : document.to
 }
 
 /** Returns the sentence that must accompany the recorded text if the signer changed the letter by hand. */
@@ -28,7 +30,12 @@ export const redactLetterAnswer = <Letter extends OversightLetterTable>(letter: 
     : {...letter, answer: t('oversight.answerWithheld'), answerLetter: null, answeredByName: null}
 
 /** A letter as the project's page shows it. */
-export function buildOversightLetterView(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+export function buildOversightLetterView(
+  row: LetterWithDocument,
+  project: OversightProjectTable,
+  canEdit: boolean,
+  t: Translate,
+) {
   const path = oversightLetterPath(row)
   return {
     id: row.id,
@@ -50,7 +57,12 @@ export function buildOversightLetterView(row: LetterWithDocument, project: Overs
 }
 
 /** A draft as the project's page shows it. */
-export function buildDraftLetterView(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+export function buildDraftLetterView(
+  row: LetterWithDocument,
+  project: OversightProjectTable,
+  canEdit: boolean,
+  t: Translate,
+) {
   const {id, title, to, text, edit} = buildOversightLetterView(row, project, canEdit, t)
   return {id, title, to, text, edit, print: letterPrintPath(row)}
 }

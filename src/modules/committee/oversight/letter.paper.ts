@@ -2,11 +2,11 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, toDocumentView} from '#services/documents'
 import {type Day, formatDay, typedBlocks} from '#thai'
 import {findSeatHolderName} from '../committee/chair.ts'
-import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
+import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
 import {agencyHeadLabel} from './letter.page.ts'
 import {type LetterWithProject, letterWithProject} from './letter.store.ts'
 import {isDraftLetter, type LetterWithDocument, letterDocumentKind, letterPrintPath} from './letter.ts'

@@ -16,14 +16,19 @@ import {problemAt} from '#web/fields'
 import {findOwnAssignedLetter} from '../assignment/assignment.store.ts'
 import {assignedLetterPath, oversightLetterSubject} from '../assignment/assignment.ts'
 import {createTaskOwnerResolver, listOpenProvinceUnits} from '../assignment/owner.ts'
-import {answerWithdrawal, changeOversightLetter, recordOversightAnswer, recordOversightLetter} from './letter.actions.ts'
+import {
+  answerWithdrawal,
+  changeOversightLetter,
+  recordOversightAnswer,
+  recordOversightLetter,
+} from './letter.actions.ts'
 import {oversightLetterTemplate} from './letter.paper.ts'
 import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
-import {oversightAddressees, isDraftLetter, letterPrintPath} from './letter.ts'
+import {isDraftLetter, letterPrintPath, oversightAddressees} from './letter.ts'
 import {wasReaddressed} from './letter-document.ts'
-import {oversightAnswerFields, type OversightLetterInput, oversightLetterFields} from './oversight.fields.ts'
-import {requireEditableProject, projectForms} from './oversight.routes.ts'
-import {canReadLetterAnswers, visibleProject, listOversightVisits} from './oversight.store.ts'
+import {type OversightLetterInput, oversightAnswerFields, oversightLetterFields} from './oversight.fields.ts'
+import {projectForms, requireEditableProject} from './oversight.routes.ts'
+import {canReadLetterAnswers, listOversightVisits, visibleProject} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
@@ -93,12 +98,15 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
     path: `${projectRoute}/letters/:letter/answer`,
     load: sentLetter,
     fields: oversightAnswerFields,
-    widgets: async ({entry}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, oversightLetterSubject, entry.id, t))}),
+    widgets: async ({entry}, t) => ({
+      wrongScans: buildScanOptions(await listFileViews(deps, oversightLetterSubject, entry.id, t)),
+    }),
     values: ({entry}) => entry,
     version: ({entry}) => entry.version,
     check: ({answeredOn}, {entry}) =>
       checkDay('answeredOn', answeredOn, entry.sentOn, 'oversight.problem.beforeTheLetter'),
-    run: (tx, {id, entry}, input, {version}) => recordOversightAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
+    run: (tx, {id, entry}, input, {version}) =>
+      recordOversightAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
     flash: 'oversight.said.answered',
   })
   form('answerWithdrawal', {
@@ -133,7 +141,8 @@ async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
     ? (await listLettersAndDrafts(db, [project.id])).find(({id}) => id === ctx.params.letter)
     : await findOwnAssignedLetter(db, ability, String(ctx.params.letter))
   if (!letter || letter.projectId !== idParam(ctx)) throw notFound()
-  if (!isDraftLetter(letter) && (await findLastEditionNumber(db, oversightLetterTemplate.name, letter.id)) === 0) throw notFound()
+  if (!isDraftLetter(letter) && (await findLastEditionNumber(db, oversightLetterTemplate.name, letter.id)) === 0)
+    throw notFound()
   const options = project ? {} : {back: assignedLetterPath(letter.id), latestOnly: await wasReaddressed(db, letter.id)}
   await showIssuedDocument(ctx, deps, oversightLetterTemplate, letter.id, options)
 }

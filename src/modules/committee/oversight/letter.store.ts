@@ -26,7 +26,10 @@ export async function listLettersAndDrafts(db: Reader, projectIds: readonly stri
 }
 
 /** Returns the sent letters about these projects, the latest first. */
-export const listSentOversightLetters = async (db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> =>
+export const listSentOversightLetters = async (
+  db: Reader,
+  projectIds: readonly string[],
+): Promise<OversightLetterTable[]> =>
   (await listLettersAndDrafts(db, projectIds)).filter((letter) => !isDraftLetter(letter))
 
 /** Returns a letter with the records that its document names, without checking any permission. */

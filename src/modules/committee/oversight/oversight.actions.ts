@@ -5,9 +5,9 @@ import type {Upload} from '#web'
 import {removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
 import {lockEditableCommittee} from '../committee/committee.actions.ts'
-import {oversightLetters, listLettersAndDrafts} from './letter.store.ts'
+import {listLettersAndDrafts, oversightLetters} from './letter.store.ts'
 import type {ProjectInput, VisitInput} from './oversight.fields.ts'
-import {oversightProjects, listVisitRemarks, oversightVisits, listOversightVisits} from './oversight.store.ts'
+import {listOversightVisits, listVisitRemarks, oversightProjects, oversightVisits} from './oversight.store.ts'
 import {isOversightCommittee, joinVisitorNames, visitSubject} from './oversight.ts'
 import {deleteVisitRemark} from './remark.actions.ts'
 
@@ -86,7 +86,10 @@ async function addPictures(tx: Tx, {id, unitId}: {id: string; unitId: string}, p
 export const projectWithdrawal = oversightProjects.withdrawal({
   lock: lockEditableProject,
   async apply(tx, row, {reason}: ReasonOnlyInput) {
-    const done = [...(await listOversightVisits(tx.db, tx.ability, [row.id])), ...(await listLettersAndDrafts(tx.db, [row.id]))]
+    const done = [
+      ...(await listOversightVisits(tx.db, tx.ability, [row.id])),
+      ...(await listLettersAndDrafts(tx.db, [row.id])),
+    ]
     if (done.length > 0) throw conflict('oversight.problem.workedOn')
     const {name, agency, fiscalYear} = row
     await oversightProjects.change(tx, row, {removedOn: tx.today}, 'project-removed', {
@@ -124,6 +127,9 @@ export async function removeOversightVisit(tx: Tx, projectId: string, id: string
 /** Removes the record of a letter with its answer. @throws Refusal not-found */
 export async function removeOversightLetter(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
   const {unitId} = await lockEditableProject(tx, projectId)
-  await oversightLetters.remove(tx, await oversightLetters.locked(tx, id, null, {projectId}), 'letter-removed', {unitId, reason})
+  await oversightLetters.remove(tx, await oversightLetters.locked(tx, id, null, {projectId}), 'letter-removed', {
+    unitId,
+    reason,
+  })
   await removeAnswerFiles(tx, oversightLetterSubject, id, reason)
 }

@@ -1,13 +1,20 @@
 import {can, type Deps, type Translate} from '#core'
-import {listFileViewsByRecord, type FileView} from '#services/files'
+import {type FileView, listFileViewsByRecord} from '#services/files'
 import type {RecordTimeline} from '#services/history'
 import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {buildDraftLetterView, describeReportingDuty, buildOversightLetterView} from './letter.page.ts'
-import {type LetterWithDocument, filterUnreportedVisits} from './letter.ts'
-import {canReadLetterAnswers, visitRemarkSubject, listVisitRemarks} from './oversight.store.ts'
-import {splitVisitorNames, oversightPlanPath, projectPath, projectSubject, visitSubject, oversightYearPath} from './oversight.ts'
+import {buildDraftLetterView, buildOversightLetterView, describeReportingDuty} from './letter.page.ts'
+import {filterUnreportedVisits, type LetterWithDocument} from './letter.ts'
+import {canReadLetterAnswers, listVisitRemarks, visitRemarkSubject} from './oversight.store.ts'
+import {
+  oversightPlanPath,
+  oversightYearPath,
+  projectPath,
+  projectSubject,
+  splitVisitorNames,
+  visitSubject,
+} from './oversight.ts'
 import {canWithdrawVisitRemark} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -88,7 +95,11 @@ export const listUnfinishedProjects = (
   })
 
 /** Shows what is left to do: report a finding, or wait for an answer. */
-function pendingWorkBadge(visits: readonly OversightVisitTable[], letters: readonly OversightLetterTable[], t: Translate) {
+function pendingWorkBadge(
+  visits: readonly OversightVisitTable[],
+  letters: readonly OversightLetterTable[],
+  t: Translate,
+) {
   if (filterUnreportedVisits(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}
   const open = letters.filter(({answeredOn}) => answeredOn === null)
   return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
@@ -174,7 +185,12 @@ export function projectPage(read: ProjectPageData, reader: PageReader) {
  * Loads the members' remarks on a project's visits.
  * @returns a function that builds the model of the `_remarks` partial for one visit
  */
-export async function loadVisitRemarkViews(deps: Deps, committee: CommitteeTable, projectId: string, reader: PersonalReader) {
+export async function loadVisitRemarkViews(
+  deps: Deps,
+  committee: CommitteeTable,
+  projectId: string,
+  reader: PersonalReader,
+) {
   const {t} = reader
   const all = await listVisitRemarks(deps.db, projectId)
   const ids = all.map(({id}) => id)

@@ -1,5 +1,5 @@
 import {type Ability, can, type Deps, type Translate, translator} from '#core'
-import {forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {listFileViewsByRecord} from '#services/files'
@@ -10,12 +10,12 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
-  loadEarlierWorkCard,
   field,
   formGroup,
-  idParam,
-  type Routes,
   getPageReader,
+  idParam,
+  loadEarlierWorkCard,
+  type Routes,
   show,
   withdrawalForm,
 } from '#web'
@@ -24,26 +24,46 @@ import {committees} from '../committee/committee.store.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {listCommitteeMembersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {type FiscalYearHalf, buildHalfYearReport} from './half-year.paper.ts'
+import {buildHalfYearReport, type FiscalYearHalf} from './half-year.paper.ts'
 import {redactLetterAnswer} from './letter.page.ts'
 import {draftWithDocument} from './letter.paper.ts'
 import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter} from './letter.ts'
 import {withLetterDocuments} from './letter-document.ts'
 import {
-  changeOversightVisit,
   addOversightProject,
+  changeOversightVisit,
   projectCorrection,
   projectWithdrawal,
   recordOversightVisit,
   removeOversightLetter,
-  removeVisitPicture,
   removeOversightVisit,
+  removeVisitPicture,
 } from './oversight.actions.ts'
-import {validateOversightVisit, visitMembersField, projectFields, visitFields} from './oversight.fields.ts'
-import {mayEditOversight, listUnfinishedProjects, planPage, projectPage, loadVisitRemarkViews} from './oversight.page.ts'
-import {listOversightPlanYears, listOversightProjects, canReadLetterAnswers, visibleProject, listOversightVisits} from './oversight.store.ts'
-import {splitVisitorNames, isOversightCommittee, oversightPlanPath, projectPath, projectSubject, visitSubject, oversightYearPath} from './oversight.ts'
+import {projectFields, validateOversightVisit, visitFields, visitMembersField} from './oversight.fields.ts'
+import {
+  listUnfinishedProjects,
+  loadVisitRemarkViews,
+  mayEditOversight,
+  planPage,
+  projectPage,
+} from './oversight.page.ts'
+import {
+  canReadLetterAnswers,
+  listOversightPlanYears,
+  listOversightProjects,
+  listOversightVisits,
+  visibleProject,
+} from './oversight.store.ts'
+import {
+  isOversightCommittee,
+  oversightPlanPath,
+  oversightYearPath,
+  projectPath,
+  projectSubject,
+  splitVisitorNames,
+  visitSubject,
+} from './oversight.ts'
 import type {OversightLetterTable} from './tables.ts'
 
 const planRoute = oversightPlanPath(':id')
@@ -115,7 +135,9 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       version: ({visit}) => visit?.version,
       check: (input) => validateOversightVisit(input, deps.clock.today()),
       run: (tx, {id, visit}, {pictures, ...input}, {version}) =>
-        visit ? changeOversightVisit(tx, id, visit.id, {...input, version}, pictures) : recordOversightVisit(tx, id, input, pictures),
+        visit
+          ? changeOversightVisit(tx, id, visit.id, {...input, version}, pictures)
+          : recordOversightVisit(tx, id, input, pictures),
       flash,
     })
 
@@ -197,7 +219,10 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
     today: deps.clock.today(),
     projects,
     visits: await listOversightVisits(deps.db, ability, ids),
-    letters: await withLetterDocuments(deps.db, redactUnreadableAnswers(ability, await listSentOversightLetters(deps.db, ids), translator('th'))),
+    letters: await withLetterDocuments(
+      deps.db,
+      redactUnreadableAnswers(ability, await listSentOversightLetters(deps.db, ids), translator('th')),
+    ),
     chair: members.find(({capacity}) => capacity === 'chair')?.name ?? null,
   }
   await showDocument(ctx, deps, 'committee/oversight/half-year', buildHalfYearReport(details))

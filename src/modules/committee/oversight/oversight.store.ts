@@ -62,7 +62,10 @@ export function listOversightProjects(
   ability: Ability,
   {committeeId, fiscalYear}: {committeeId: string; fiscalYear: number | null},
 ): Promise<OversightProjectTable[]> {
-  const own = selectPlannedProjects(db, readableProjectCondition(ability)).selectAll().where('committeeId', '=', committeeId).orderBy('id')
+  const own = selectPlannedProjects(db, readableProjectCondition(ability))
+    .selectAll()
+    .where('committeeId', '=', committeeId)
+    .orderBy('id')
   return (fiscalYear === null ? own : own.where('fiscalYear', '=', fiscalYear)).execute()
 }
 

@@ -7,7 +7,8 @@ export const projectSubject = 'OversightProject'
 export const visitSubject = 'OversightVisit'
 
 export const oversightPlanPath = (committeeId: string): string => `${committeePath(committeeId)}/oversight`
-export const oversightYearPath = (committeeId: string, year: number): string => `${oversightPlanPath(committeeId)}?year=${year}`
+export const oversightYearPath = (committeeId: string, year: number): string =>
+  `${oversightPlanPath(committeeId)}?year=${year}`
 export const oversightPath = '/oversight'
 export const projectPath = (id: string): string => `${oversightPath}/${id}`
 

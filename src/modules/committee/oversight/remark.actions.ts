@@ -7,7 +7,13 @@ import type {Upload} from '#web'
 import {type ActingMembers, findActingMembers, resolveActingMember} from '../committee/acting-member.ts'
 import {loadCommitteeRef} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
-import {oversightProjects, visitRemarkSubject, visitRemarks, type VisitRemarkTable, oversightVisits} from './oversight.store.ts'
+import {
+  oversightProjects,
+  oversightVisits,
+  type VisitRemarkTable,
+  visitRemarkSubject,
+  visitRemarks,
+} from './oversight.store.ts'
 import {visitSubject} from './oversight.ts'
 import type {OversightVisitTable} from './tables.ts'
 
@@ -28,7 +34,11 @@ export async function findEligibleRemarkAuthors(
   return findActingMembers(seats, actor, can(ability, 'edit', visitSubject, visit))
 }
 
-export const canWithdrawVisitRemark = ({accountId}: VisitRemarkTable, visit: OversightVisitTable, reader: RemarkCaller): boolean =>
+export const canWithdrawVisitRemark = (
+  {accountId}: VisitRemarkTable,
+  visit: OversightVisitTable,
+  reader: RemarkCaller,
+): boolean =>
   can(reader.ability, 'edit', visitSubject, visit) || (accountId !== null && accountId === reader.actor.accountId)
 
 /**
@@ -48,7 +58,12 @@ type NewRemark = {memberId: string | null; text: string | null; pictures: readon
  * Adds a member's remark and photos to a site visit.
  * @throws Refusal not-found, forbidden, conflict; invalid at `memberId` or `pictures`
  */
-export async function addVisitRemark(tx: Tx, projectId: string, visitId: string, {memberId, text, pictures}: NewRemark) {
+export async function addVisitRemark(
+  tx: Tx,
+  projectId: string,
+  visitId: string,
+  {memberId, text, pictures}: NewRemark,
+) {
   const visit = await lockVisitForRemark(tx, projectId, visitId)
   const {unitId} = visit
   const {name: memberName, accountId} = resolveActingMember(await findEligibleRemarkAuthors(tx, tx, visit), memberId)

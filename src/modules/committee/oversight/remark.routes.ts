@@ -17,7 +17,9 @@ export function remarkRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const {caller} = ctx.state
       const {project, committee} = await loadProjectWithCommittee(ctx, deps)
-      const visit = (await listOversightVisits(deps.db, caller.ability, [project.id])).find(({id}) => id === ctx.params.visit)
+      const visit = (await listOversightVisits(deps.db, caller.ability, [project.id])).find(
+        ({id}) => id === ctx.params.visit,
+      )
       if (!visit) throw notFound()
       const acting = await findEligibleRemarkAuthors({db: deps.db, today: deps.clock.today()}, caller, visit)
       return {project, committee, visit, acting: requireActingMembers(acting)}

@@ -6,10 +6,10 @@ import {orNotFound} from '#lib'
 import {countPages} from '#lib/pdf'
 import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
-import {type Pack, type PackSection, buildPackSections, toUnrestrictedPack} from './pack.paper.ts'
+import {buildPackSections, type Pack, type PackSection, toUnrestrictedPack} from './pack.paper.ts'
 import {listPackRevisions, replacePackRevisions} from './pack.store.ts'
-import {type SectionRevision, collectReservedLabels, reservePageLabels, sectionsAtEdition} from './page-numbers.ts'
-import {type PackRequest, loadPackContent} from './read-pack.ts'
+import {collectReservedLabels, reservePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
+import {loadPackContent, type PackRequest} from './read-pack.ts'
 
 export type NumberedPack = Pack & {history: SectionRevision[]}
 
@@ -108,6 +108,8 @@ async function pageCounts(sections: readonly PackSection[]): Promise<Map<string,
         counting.then((counts) => counts[at]),
       )
   }
-  const counts = new Map(await Promise.all(texts.map(async ({id, key}) => [id, await pageCountCache.get(key)] as const)))
+  const counts = new Map(
+    await Promise.all(texts.map(async ({id, key}) => [id, await pageCountCache.get(key)] as const)),
+  )
   return new Map(sections.map(({id, content}) => [id, ('pages' in content ? content.pages : counts.get(id)) || 1]))
 }

@@ -5,9 +5,9 @@ import {translator} from '#core'
 import type {Block, Book} from '#lib/pdf'
 import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
-import {listEmbeddedEnclosures, type PackSection, packTitle, buildPackSections} from './pack.paper.ts'
+import {buildPackSections, listEmbeddedEnclosures, type PackSection, packTitle} from './pack.paper.ts'
 import {formatPageRange} from './pack.ts'
-import {comparePageLabels, collectReservedLabels, sectionsAtEdition} from './page-numbers.ts'
+import {collectReservedLabels, comparePageLabels, sectionsAtEdition} from './page-numbers.ts'
 
 type NumberedSection = PackSection & {labels: string[]}
 
@@ -37,7 +37,9 @@ export function buildPackBook(pack: NumberedPack, since: number | undefined, los
 
 function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): NumberedSection[] {
   const now = sectionsAtEdition(pack.history)
-  const unused = new Map([...collectReservedLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]))
+  const unused = new Map(
+    [...collectReservedLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]),
+  )
   const sections = buildPackSections(pack, lost).map((section): NumberedSection => {
     const {id, content, isAbsent, instead} = section
     const {labels = [], edition = 0} = now.get(id) ?? {}
@@ -53,7 +55,11 @@ function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): Number
   return sections.sort((a, b) => comparePageLabels(a.labels[0], b.labels[0]))
 }
 
-function changesSince({row, edition, history}: NumberedPack, sections: NumberedSection[], since: number): NumberedSection[] {
+function changesSince(
+  {row, edition, history}: NumberedPack,
+  sections: NumberedSection[],
+  since: number,
+): NumberedSection[] {
   const then = sectionsAtEdition(history, since)
   const now = sectionsAtEdition(history)
   const changed = sections.filter(({id}) => id === 'cover' || (now.get(id)?.edition ?? 0) > since)

@@ -65,7 +65,9 @@ export async function registerPaperPack(tx: Tx, meetingId: string, memberId: str
     all.push(...(await listVisibleAgendaItems(tx.db, tx.ability, earlier)))
   }
   for (const item of all.filter(isSecret)) {
-    const hasCopy = (await listItemCopies(tx.db, item.id)).some((copy) => copy.memberId === memberId && isCopyUnreturned(copy))
+    const hasCopy = (await listItemCopies(tx.db, item.id)).some(
+      (copy) => copy.memberId === memberId && isCopyUnreturned(copy),
+    )
     if (hasCopy || barred.includes(item.id) || !can(tx.ability, 'edit', agendaItemSubject, item)) continue
     await registerPaperCopies(tx, item, [member], tx.today)
   }

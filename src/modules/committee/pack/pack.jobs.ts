@@ -1,7 +1,7 @@
 import type {Caller, Deps} from '#core'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {readEnclosuresJob} from '../agenda/agenda-item.ts'
-import {rerenderEnclosure, renderEnclosures} from '../agenda/enclosure.ts'
+import {renderEnclosures, rerenderEnclosure} from '../agenda/enclosure.ts'
 import {findNextEnclosureToRetry, listUnrenderedEnclosures} from '../agenda/papers.store.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {numberPackPages} from './number-pack.ts'

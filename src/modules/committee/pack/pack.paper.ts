@@ -9,7 +9,7 @@ import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {minutesSectionId} from './pack.ts'
-import {type ItemForReader, splitMinutesIntoParts, type PackMinutes} from './pack-minutes.paper.ts'
+import {type ItemForReader, type PackMinutes, splitMinutesIntoParts} from './pack-minutes.paper.ts'
 
 /**
  * A file enclosed with an agenda item. `way` is `joined` if its pages are merged into the PDF, or `attached` if it is a
@@ -27,7 +27,11 @@ export type PackEnclosure = {
 }
 
 /** The notes and questions that a deferred item carries over from earlier meetings. */
-type CarriedOverContent = {from: string; notes: {label: string; text: string; isWithheld: boolean}[]; questions: string[]}
+type CarriedOverContent = {
+  from: string
+  notes: {label: string; text: string; isWithheld: boolean}[]
+  questions: string[]
+}
 
 export type PackItem = ItemForReader & {
   enclosures: PackEnclosure[]
@@ -82,7 +86,10 @@ export const toUnrestrictedPack = (pack: Pack): Pack => ({
 export function buildPackSections(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
   const included = listEmbeddedEnclosures(pack)
   const footer = `${pack.row.committeeName} ${buildMeetingHeading(pack.row).nth}`
-  const contents = {content: {blocks: buildTableOfContents(toUnrestrictedPack(pack))}, instead: buildTableOfContents(pack)}
+  const contents = {
+    content: {blocks: buildTableOfContents(toUnrestrictedPack(pack))},
+    instead: buildTableOfContents(pack),
+  }
   return [
     buildCover(pack),
     {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},

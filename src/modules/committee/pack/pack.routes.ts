@@ -6,13 +6,29 @@ import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {type BoundBook, bindBook, buildStampedCopy} from '#lib/pdf'
 import {formatFileSize, loadRenditionBytes} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, releaseRequestSlot, pageHead, type Routes, getPageReader, show, withQuery} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageReader,
+  pageHead,
+  type Routes,
+  releaseRequestSlot,
+  show,
+  withQuery,
+} from '#web'
 import {asFileName} from '../agenda/download-name.ts'
 import {isInquiryCommittee, isMeetingOver} from '../meeting/meeting.ts'
-import {requireEditableMeeting, canEditMeeting, meetingCrumbs, requireVisibleMeeting, seatOptions} from '../meeting/meeting-reading.ts'
+import {
+  canEditMeeting,
+  meetingCrumbs,
+  requireEditableMeeting,
+  requireVisibleMeeting,
+  seatOptions,
+} from '../meeting/meeting-reading.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {type NumberedPack, numberPackPages} from './number-pack.ts'
-import {registerPaperPack, recordPackDownload, listSecretPackItems, issueCopyStamps} from './pack.actions.ts'
+import {issueCopyStamps, listSecretPackItems, recordPackDownload, registerPaperPack} from './pack.actions.ts'
 import {listEmbeddedEnclosures} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
 import {packFilePath, packPath} from './pack.ts'
@@ -45,7 +61,9 @@ async function makePack(deps: Deps, order: PackRequest, progress = (_done: numbe
   const stamps = await issueCopyStamps(deps, order, secret)
   const key = hash('sha256', JSON.stringify([book, listEmbeddedEnclosures(pack).map(({file}) => file.id)]))
   const read = () => loadBookWithFiles(deps, pack, order.since)
-  const bound = await packCache.getOrInsertComputed(key, () => assemblePack(read, key, (done) => progress(0.5 + done / 2)))
+  const bound = await packCache.getOrInsertComputed(key, () =>
+    assemblePack(read, key, (done) => progress(0.5 + done / 2)),
+  )
   const pieces = await buildStampedCopy(bound, stamps)
   return {pack, secret, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
 }
@@ -53,7 +71,11 @@ async function makePack(deps: Deps, order: PackRequest, progress = (_done: numbe
 /**
  * Assembles a pack's PDF. Packs are queued and assembled one at a time, so that only one pack's files are in memory.
  */
-async function assemblePack(read: () => ReturnType<typeof loadBookWithFiles>, key: string, progress: (done: number) => void) {
+async function assemblePack(
+  read: () => ReturnType<typeof loadBookWithFiles>,
+  key: string,
+  progress: (done: number) => void,
+) {
   for (const oldest of packCache.keys()) if (packCache.size >= maxCached) packCache.delete(oldest)
   const mine = assemblyQueue.then(async () => {
     const {book, files} = await read()
@@ -119,7 +141,9 @@ export function packRoutes(router: Routes, deps: Deps): void {
   form('paper', {
     path: `${packPath(':id')}/paper`,
     fields: {memberId: field.reference()},
-    widgets: async (row) => ({memberId: {options: seatOptions(await listSeatsOnDate(deps.db, row.committeeId, row.heldOn))}}),
+    widgets: async (row) => ({
+      memberId: {options: seatOptions(await listSeatsOnDate(deps.db, row.committeeId, row.heldOn))},
+    }),
     async run(tx, {id}, {memberId}) {
       await registerPaperPack(tx, id, memberId)
       return memberId
@@ -142,7 +166,9 @@ async function parsePackRequest(ctx: Ctx, deps: Deps): Promise<PackRequest> {
 async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await parsePackRequest(ctx, deps)
   if (ctx.query.since !== undefined)
-    order.since = orNotFound((await listPackEditions(deps.db, order.row.id)).find((it) => String(it) === ctx.query.since))
+    order.since = orNotFound(
+      (await listPackEditions(deps.db, order.row.id)).find((it) => String(it) === ctx.query.since),
+    )
   releaseRequestSlot(ctx)
   const {pack, secret, pieces, size} = await makePack(deps, order)
   await recordReadAccess(deps, order.caller, (tx) => recordPackDownload(tx, pack, secret))

@@ -28,7 +28,11 @@ export async function listPackRevisions(db: Reader, meetingId: string): Promise<
   return rows.map((row) => ({...row, labels: row.labels.split(' ').filter(Boolean)}))
 }
 
-export async function replacePackRevisions(db: Writer, meetingId: string, history: readonly SectionRevision[]): Promise<void> {
+export async function replacePackRevisions(
+  db: Writer,
+  meetingId: string,
+  history: readonly SectionRevision[],
+): Promise<void> {
   await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()
   const rows = history.map((each) => ({...each, id: newId(), meetingId, labels: each.labels.join(' ')}))
   await insertMany(db, 'packSection', rows)

@@ -4,7 +4,9 @@
 const letters = 'กขคฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรลวศษสหฬอฮ'
 
 const toLetterSuffix = (count: number): string =>
-  count === 0 ? '' : toLetterSuffix(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
+  count === 0
+    ? ''
+    : toLetterSuffix(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
 
 /** Parses a page label into numbers for comparison. For example, 5ข/1 becomes [5, 2, 1, 0]. */
 const parsePageLabel = (label: string): number[] =>

@@ -5,15 +5,15 @@ import {pluckIds} from '#lib'
 import {findLastEditionNumber} from '#services/documents'
 import {
   currentFiles,
-  listEarlierFileVersions,
   type FileTable,
-  readFileName,
   filesOfRecords,
   fileTitle,
+  listEarlierFileVersions,
   type Rendition,
+  readFileName,
 } from '#services/files'
-import {listAllAgendaItems, countAgendaChanges, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
-import {enclosureNumber, numberAgendaItems, agendaItemSubject} from '../agenda/agenda-item.ts'
+import {countAgendaChanges, listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItemSubject, enclosureNumber, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {listCarriedOverQuestions, listItemDeferrals} from '../agenda/deferral.ts'
 import {renderEnclosures} from '../agenda/enclosure.ts'
 import {listMeetingCopies} from '../agenda/item-copy.store.ts'
@@ -29,7 +29,7 @@ import type {AgendaItemTable} from '../tables.ts'
 import {listItemsBarredToSeat} from '../ties.store.ts'
 import type {Pack, PackEnclosure, PackItem} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
-import {meetingIdToConfirm, minutesSectionId, maxPackMegabytes} from './pack.ts'
+import {maxPackMegabytes, meetingIdToConfirm, minutesSectionId} from './pack.ts'
 import type {PackMinutes} from './pack-minutes.paper.ts'
 
 /**
@@ -59,9 +59,13 @@ async function loadAgendaWithFiles({db}: Deps, row: MeetingRow) {
   const items = all.filter(({id, toldOn}) => numbers.has(id) && (row.state === 'draft' || toldOn !== null))
   const ids = items.flatMap(({id, state}) => (state === 'withdrawn' ? [] : id))
   const versions = await filesOfRecords(db, agendaItemSubject, ids)
-  const earlier = await Promise.all(items.flatMap((item) => meetingIdToConfirm(item) ?? []).map((id) => meetingById(db, id)))
+  const earlier = await Promise.all(
+    items.flatMap((item) => meetingIdToConfirm(item) ?? []).map((id) => meetingById(db, id)),
+  )
   // Scanned minutes with secret matters are left out entirely, because a scan cannot be redacted.
-  const onPaper = earlier.flatMap((meeting) => (meeting && isMeetingFromPaper(meeting) && !meeting.secret ? meeting.id : []))
+  const onPaper = earlier.flatMap((meeting) =>
+    meeting && isMeetingFromPaper(meeting) && !meeting.secret ? meeting.id : [],
+  )
   const scans = (await filesOfRecords(db, meetingSubject, onPaper)).filter(({sealed}) => !sealed)
   return {items, numbers, versions, files: [...currentFiles(versions), ...scans]}
 }
@@ -139,7 +143,11 @@ async function loadPackMinutes(deps: Deps, order: PackRequest, meetingId: string
   return {document: parseStoredMinutes(document, new Set(pluckIds(all))), items}
 }
 
-async function loadCarriedOverContent(deps: Deps, order: PackRequest, item: AgendaItemTable): Promise<PackItem['carried']> {
+async function loadCarriedOverContent(
+  deps: Deps,
+  order: PackRequest,
+  item: AgendaItemTable,
+): Promise<PackItem['carried']> {
   const deferrals = await listItemDeferrals(deps.db, item, translator('th'))
   const last = deferrals.at(-1)
   if (!last) return null
@@ -153,7 +161,12 @@ async function loadCarriedOverContent(deps: Deps, order: PackRequest, item: Agen
   return {from: last.from, notes, questions: await listCarriedOverQuestions(deps.db, item)}
 }
 
-async function loadOmissionCheck({db}: Deps, {caller, member}: PackRequest, meetingId: string, files: readonly FileTable[]) {
+async function loadOmissionCheck(
+  {db}: Deps,
+  {caller, member}: PackRequest,
+  meetingId: string,
+  files: readonly FileTable[],
+) {
   const readable = new Set((await listVisibleAgendaItems(db, caller.ability, meetingId)).map(({id}) => id))
   const barred = member ? await listItemsBarredToSeat(db, member) : []
   const copies = member ? (await listMeetingCopies(db, meetingId)).filter(isCopyUnreturned) : []

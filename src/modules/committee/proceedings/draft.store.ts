@@ -44,7 +44,12 @@ export async function loadProceedingsDraft(db: Reader, keys: FieldKey, owner: Ow
 }
 
 /** Encrypts and stores a user's draft, replacing the previous one. The caller must have locked the meeting. */
-export async function saveProceedingsDraft(db: Writer, keys: FieldKey, owner: Owner, draft: ProceedingsDraft): Promise<void> {
+export async function saveProceedingsDraft(
+  db: Writer,
+  keys: FieldKey,
+  owner: Owner,
+  draft: ProceedingsDraft,
+): Promise<void> {
   await deleteProceedingsDrafts(db, owner)
   const valuesSealed = seal(keys, encryptionPurpose, JSON.stringify(draft))
   await db

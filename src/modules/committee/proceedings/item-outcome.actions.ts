@@ -7,9 +7,9 @@ import {noteLateEntry} from '#services/from-paper'
 import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
-import {recusals, listItemRecusals} from '../agenda/recusal.store.ts'
+import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
-import {correctVote, assertResolutionUnused} from '../correction/correction.actions.ts'
+import {assertResolutionUnused, correctVote} from '../correction/correction.actions.ts'
 import {replaceBallots} from '../correction/correction.store.ts'
 import {recountConflicts, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
 import {undoItemCarryOver} from '../correction/reopening.actions.ts'
@@ -22,7 +22,7 @@ import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
 import {recordedChallenges} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {hasResolution, wasItemConsidered, recordedOutcome} from './proceedings.ts'
+import {hasResolution, recordedOutcome, wasItemConsidered} from './proceedings.ts'
 import {recordedItemAttendance} from './recorded-values.ts'
 import type {SubmittedItem} from './stated-meeting.ts'
 
@@ -118,7 +118,13 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   for (const {seat, ground} of recused) {
     const recusal = recorded.find(({memberId}) => memberId === seat.id)
     if (recusal?.ground === ground) continue
-    const declared = {itemId: item.id, memberId: seat.id, personId: seatPersonId(seat), way: 'declared', kept: 0} as const
+    const declared = {
+      itemId: item.id,
+      memberId: seat.id,
+      personId: seatPersonId(seat),
+      way: 'declared',
+      kept: 0,
+    } as const
     if (recusal) await recusals.change(tx, recusal, {ground}, 'recused', named(seat.name))
     else await recusals.add(tx, {...declared, ground}, 'recused', named(seat.name))
     hasChanged = true
@@ -154,8 +160,17 @@ async function recordChallenges(tx: Tx, {item, challenges, before, reason}: Item
   }
 }
 
-async function addFirstResolution(tx: Tx, deps: Deps, {row, room, item, statement}: ItemChange, decision: VoteDecision) {
-  const subjectId = await addResolution(tx, {row, room, item, recusals: await listItemRecusals(tx.db, [item.id])}, decision)
+async function addFirstResolution(
+  tx: Tx,
+  deps: Deps,
+  {row, room, item, statement}: ItemChange,
+  decision: VoteDecision,
+) {
+  const subjectId = await addResolution(
+    tx,
+    {row, room, item, recusals: await listItemRecusals(tx.db, [item.id])},
+    decision,
+  )
   await agendaItems.update(tx, item, {resolution: decision.wording.text})
   await noteLateEntry(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
   await confirmMinutesByResolution(tx, deps, {

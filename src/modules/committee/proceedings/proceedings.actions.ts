@@ -1,18 +1,18 @@
 // Records the proceedings of a meeting in one transaction, and drafts its minutes.
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {replaceAttendance} from '../correction/correction.store.ts'
 import {electronicMeetingColumns} from '../meeting/meeting.actions.ts'
-import {meetings, meetingReplies, visibleMeeting} from '../meeting/meeting.store.ts'
+import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isActualEventTime} from '../meeting/meeting.ts'
 import {replyToNotice} from '../meeting/notice.actions.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
 import {minutesOfMeeting} from '../minutes/minutes.store.ts'
-import {deferUndecidedItems, conflictWithValues} from '../room/room.actions.ts'
+import {conflictWithValues, deferUndecidedItems} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
 import {deleteProceedingsDrafts} from './draft.store.ts'
 import {recordItemOutcome} from './item-outcome.actions.ts'
@@ -20,7 +20,7 @@ import type {MeetingStatement, MemberStatement, ProceedingsInput} from './procee
 import {type Proceedings, readProceedings} from './proceedings.store.ts'
 import {canRecordProceedings} from './proceedings.ts'
 import {discussionOrderNumbers, proceedingsVersion, recordedItemAttendance} from './recorded-values.ts'
-import {type SubmittedMeeting, interpretProceedingsForm} from './stated-meeting.ts'
+import {interpretProceedingsForm, type SubmittedMeeting} from './stated-meeting.ts'
 import {toItemFieldProblems} from './validation.ts'
 
 /**
@@ -29,7 +29,8 @@ import {toItemFieldProblems} from './validation.ts'
  */
 export function requireOpenProceedings({row, minutes, isSecretary}: Proceedings, today: string): void {
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
-  if (row.state === 'called' && row.heldOn > today) throw conflictWithValues('meeting.problem.notToday', {day: row.heldOn})
+  if (row.state === 'called' && row.heldOn > today)
+    throw conflictWithValues('meeting.problem.notToday', {day: row.heldOn})
   if (!canRecordProceedings(row, today))
     throw conflict(row.state === 'ended' ? 'pastMeeting.problem.onPaper' : 'correction.problem.meetingFirst')
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
@@ -104,7 +105,10 @@ async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: 
     const closedAt = isCutOff ? hours.endedAt : hours.openedAt
     if (item.openedAt === null) await agendaItems.update(tx, item, {closedAt: hours.endedAt})
     else {
-      const {absentees, presiderId} = recordedItemAttendance({...before, recusals: await listItemRecusals(tx.db, [item.id])}, item)
+      const {absentees, presiderId} = recordedItemAttendance(
+        {...before, recusals: await listItemRecusals(tx.db, [item.id])},
+        item,
+      )
       const stated = {orderTaken: order.get(item.id) ?? null, absentees: JSON.stringify(absentees), presiderId}
       await agendaItems.update(tx, item, {...stated, openedAt: hours.openedAt, closedAt})
     }

@@ -9,7 +9,7 @@ import {seatOptions} from '../meeting/meeting-reading.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
-import {voteCountFields, alternativeDecisionField, voteFields} from '../resolution/resolution.fields.ts'
+import {alternativeDecisionField, voteCountFields, voteFields} from '../resolution/resolution.fields.ts'
 import {challengeRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {attendanceKinds, itemOutcomes} from './proceedings.ts'
@@ -72,8 +72,14 @@ const itemPart = (members: readonly Seat[]) => ({
   against: voteCountFields.against,
   opponents: voterField(members, 'opponents'),
   abstainers: voterField(members, 'abstainers'),
-  casting: field.custom({...voteCountFields.casting.widget, label: 'resolution.field.casting'}, voteCountFields.casting.schema),
-  instead: field.custom({...alternativeDecisionField.widget, label: 'resolution.field.instead'}, alternativeDecisionField.schema),
+  casting: field.custom(
+    {...voteCountFields.casting.widget, label: 'resolution.field.casting'},
+    voteCountFields.casting.schema,
+  ),
+  instead: field.custom(
+    {...alternativeDecisionField.widget, label: 'resolution.field.instead'},
+    alternativeDecisionField.schema,
+  ),
   order: field.integer(1, 999, {label: 'agenda.field.orderTaken', help: help('order'), optional: true}),
   presider: presiderField(members, 'itemPresider'),
 })

@@ -25,7 +25,12 @@ const pickRowFields = <const Name extends string>({fields}: FormModel, key: stri
 
 const hasValueOrError = (each: FieldModel | null | undefined) => Boolean(each?.value || each?.error)
 
-function buildMemberRow({allowsSubstitutes}: Proceedings, form: FormModel, seat: Proceedings['seats'][number], t: Translate) {
+function buildMemberRow(
+  {allowsSubstitutes}: Proceedings,
+  form: FormModel,
+  seat: Proceedings['seats'][number],
+  t: Translate,
+) {
   const row = pickRowFields(form, seat.id, ['attendance', 'absence', 'substitute', 'arrived', 'left'])
   return {
     ...row,
@@ -68,7 +73,9 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
     })),
     hasChallenge: challenges.some((each) => Object.values(each).some(hasValueOrError)),
     isUnfolded: [...away, row.presider].some(hasValueOrError),
-    unchangedTexts: longTextFieldNames.flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : [])).join(' '),
+    unchangedTexts: longTextFieldNames
+      .flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : []))
+      .join(' '),
   }
 }
 
@@ -91,9 +98,18 @@ function buildErrorSummary(proceedings: Proceedings, form: FormModel, problems: 
   return {...form.summary, items}
 }
 
-type ProceedingsFormState = {form: FormModel; problems: readonly Problem[]; values: ProceedingsFormValues; hasDraft: boolean}
+type ProceedingsFormState = {
+  form: FormModel
+  problems: readonly Problem[]
+  values: ProceedingsFormValues
+  hasDraft: boolean
+}
 
-export function proceedingsPage(proceedings: Proceedings, {form, problems, values, hasDraft}: ProceedingsFormState, t: Translate) {
+export function proceedingsPage(
+  proceedings: Proceedings,
+  {form, problems, values, hasDraft}: ProceedingsFormState,
+  t: Translate,
+) {
   const {row, seats, editable, withheld, isSecretary} = proceedings
   const path = proceedingsPath(row.id)
   const withheldNumbers = withheld.map(({number}) => number).join(', ')

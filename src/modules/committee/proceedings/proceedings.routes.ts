@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {type Ctx, field, formGroup, isSameValue, omitFromBaseline, type Routes, readBaseline, translatorFor} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
-import {requireEditableMeeting, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {itemChallengeFieldNames} from './challenges.ts'
 import {deleteProceedingsDrafts, loadProceedingsDraft, saveProceedingsDraft} from './draft.store.ts'
@@ -11,7 +11,7 @@ import {longTextFieldNames, proceedingsPage, proceedingsRowLabel} from './procee
 import {readProceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 import {proceedingsQuestions} from './questions.ts'
-import {initialProceedingsValues, proceedingsVersion, type ProceedingsFormValues} from './recorded-values.ts'
+import {initialProceedingsValues, type ProceedingsFormValues, proceedingsVersion} from './recorded-values.ts'
 import {validateProceedings} from './validation.ts'
 
 const path = proceedingsPath(':id')
@@ -23,20 +23,31 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
   const owner = {meetingId: proceedings.row.id, accountId: actor.accountId ?? ''}
   if (ctx.method === 'POST') {
     // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
-    for (const name of proceedings.editable.flatMap(({id}) => longTextFieldNames.map((text) => field.rowField(text, id))))
+    for (const name of proceedings.editable.flatMap(({id}) =>
+      longTextFieldNames.map((text) => field.rowField(text, id)),
+    ))
       ctx.state.body[name] ??= values[name] ?? ''
     // An API client that omits the fields of challenge ballots leaves those ballots unchanged.
     for (const name of proceedings.editable.flatMap(({id}) => itemChallengeFieldNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
-  return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await loadProceedingsDraft(db, keys, owner)}
+  return {
+    ...proceedings,
+    values,
+    owner,
+    draft: ctx.method === 'POST' ? null : await loadProceedingsDraft(db, keys, owner),
+  }
 }
 
 /**
  * Returns the fields that the user changed. An unticked checkbox is not sent, and is stored as empty. An untouched
  * field is left out even if it differs from the record, which someone else may have changed meanwhile.
  */
-function collectChangedValues(ctx: Ctx, {keys}: Deps, {editable, values}: Awaited<ReturnType<typeof load>>): ProceedingsFormValues {
+function collectChangedValues(
+  ctx: Ctx,
+  {keys}: Deps,
+  {editable, values}: Awaited<ReturnType<typeof load>>,
+): ProceedingsFormValues {
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
   const names = [...Object.keys(values), ...unprefilled, 'reason']
   const {body} = ctx.state
@@ -88,7 +99,10 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     postTo: `${path}/draft`,
     async run(tx, proceedings, _, {version, ctx}) {
       await lockProceedings(tx, proceedings.row.id)
-      await saveProceedingsDraft(tx.db, deps.keys, proceedings.owner, {version, values: collectChangedValues(ctx, deps, proceedings)})
+      await saveProceedingsDraft(tx.db, deps.keys, proceedings.owner, {
+        version,
+        values: collectChangedValues(ctx, deps, proceedings),
+      })
     },
     redirect: (_, {row}) => proceedingsPath(row.id),
     flash: null,

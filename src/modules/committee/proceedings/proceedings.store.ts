@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
-import {type MeetingRow, listMeetingReplies} from '../meeting/meeting.store.ts'
+import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {listBallotsOfResolutions, minutesOfMeeting, minutesToConfirm} from '../minutes/minutes.store.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
@@ -13,7 +13,9 @@ export type Proceedings = Awaited<ReturnType<typeof readProceedings>>
 
 export async function readProceedings(db: Reader, row: MeetingRow, ability: Ability) {
   const sitting = await loadLiveMeeting({db}, row, {ability})
-  const editable = sitting.items.filter((item) => item.state !== 'withdrawn' && can(ability, 'edit', agendaItemSubject, item))
+  const editable = sitting.items.filter(
+    (item) => item.state !== 'withdrawn' && can(ability, 'edit', agendaItemSubject, item),
+  )
   const unconfirmed = await minutesToConfirm(db, ability, editable)
   return {
     ...sitting,

@@ -2,7 +2,7 @@
 // outcome of each item. The same form corrects a meeting that was recorded live.
 import type {Day} from '#thai'
 import {isMeetingFromPaper, meetingPath} from '../meeting/meeting.ts'
-import {isNotingResolution} from '../resolution/decided.ts'
+import {isNotingResolution} from '../resolution/resolution-wording.ts'
 import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
 
@@ -47,4 +47,6 @@ export const isPastAndUnrecorded = ({state, heldOn}: MeetingStage, today: Day): 
 
 /** Whether a meeting has reached the stage at which its proceedings can be recorded. */
 export const canRecordProceedings = (row: MeetingStage, today: Day): boolean =>
-  row.state === 'ended' ? !isMeetingFromPaper(row) : (row.state === 'called' || row.state === 'open') && row.heldOn <= today
+  row.state === 'ended'
+    ? !isMeetingFromPaper(row)
+    : (row.state === 'called' || row.state === 'open') && row.heldOn <= today

@@ -5,7 +5,7 @@ import type {Message} from '#lib'
 import {type Day, sameText} from '#thai'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {findInterestConflicts} from '../agenda/recusal-finding.ts'
+import {findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import {voteQuestions} from '../resolution/resolution.page.ts'
 import {listResolutionTasks} from '../resolution/resolution.store.ts'
@@ -13,7 +13,7 @@ import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
 import {recordedAttendanceTimes} from './recorded-values.ts'
-import {type SubmittedItem, interpretProceedingsForm} from './stated-meeting.ts'
+import {interpretProceedingsForm, type SubmittedItem} from './stated-meeting.ts'
 
 type Source = {db: Reader; today: Day; t: Translate}
 
@@ -25,7 +25,11 @@ const question = (name: string, values: Message['values'] = {}): Message => ({
 const nameOf = ({seats}: Proceedings, memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
 
 /** Members who took part although they are recused, or although the personnel records show an interest. */
-async function findConflictedParticipants(source: Source, {recusals}: Proceedings, {item, participants}: SubmittedItem) {
+async function findConflictedParticipants(
+  source: Source,
+  {recusals}: Proceedings,
+  {item, participants}: SubmittedItem,
+) {
   const conflicts = await findInterestConflicts(source, participants, await listAgendaItemParties(source.db, [item.id]))
   return participants.filter(({id}) => {
     const own = recusals.filter(({itemId, memberId}) => itemId === item.id && memberId === id)

@@ -8,7 +8,14 @@ import {isRecusalActive} from '../agenda/recusal.ts'
 import {isActualEventTime} from '../meeting/meeting.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {defaultResolutionText} from '../resolution/resolution.page.ts'
-import {summarizeMemberAttendance, inDiscussionOrder, openingPresider, findPastItemPresider, attendanceDuringItem, listParticipants} from '../room/sitting.ts'
+import {
+  attendanceDuringItem,
+  findPastItemPresider,
+  inDiscussionOrder,
+  listParticipants,
+  openingPresider,
+  summarizeMemberAttendance,
+} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {challengeRows} from './challenges.ts'
 import type {ProceedingsDraft} from './draft.store.ts'
@@ -21,7 +28,10 @@ export type ProceedingsFormValues = ProceedingsDraft['values']
 const clockTime = (instant: string): string => bangkokDateTime(instant).slice(11)
 
 /** The values of one row of the form, under the names of its fields. */
-const rowValues = (key: string, values: Record<string, string | number | string[] | null | undefined>): ProceedingsFormValues =>
+const rowValues = (
+  key: string,
+  values: Record<string, string | number | string[] | null | undefined>,
+): ProceedingsFormValues =>
   Object.fromEntries(
     Object.entries(values).map(([name, value]) => [
       field.rowField(name, key),
@@ -33,7 +43,8 @@ const rowValues = (key: string, values: Record<string, string | number | string[
  * Returns the presider's seat ID if the members had to choose the presider. Returns null for a chair or vice-chair, who
  * presides without being chosen.
  */
-const chosenPresiderId = (seat: Seat | null) => (seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null)
+const chosenPresiderId = (seat: Seat | null) =>
+  seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null
 
 const meetingPresiderId = (proceedings: Proceedings) =>
   proceedings.items.some(({absentees}) => absentees)
@@ -65,7 +76,8 @@ function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
  */
 export function recordedAttendanceTimes({row, stays}: Proceedings, memberId: string) {
   const {cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, memberId, row)
-  const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isActualEventTime(row, at) ? clockTime(at) : null)
+  const timeOf = (at: string | null) =>
+    at && row.openedAt && !row.hours && isActualEventTime(row, at) ? clockTime(at) : null
   return {arrived: timeOf(cameLateAt), left: timeOf(leftEarlyAt)}
 }
 

@@ -1,14 +1,22 @@
 // Derives the meeting's attendance, quorum and votes from the submitted proceedings form, before anything is stored.
 // Validation, warnings and saving all use this one interpretation.
-import {pluckIds, newId} from '#lib'
-import {bangkokInstant, bangkokDateTime} from '#thai'
+import {newId, pluckIds} from '#lib'
+import {bangkokDateTime, bangkokInstant} from '#thai'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {isNotingResolution, notedWording} from '../resolution/decided.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
-import {summarizeMemberAttendance, findPresider, calculateRoomQuorum, type RoomAttendance, attendanceAt, attendanceDuringItem, listParticipants} from '../room/sitting.ts'
+import {isNotingResolution, notedWording} from '../resolution/resolution-wording.ts'
+import {
+  attendanceAt,
+  attendanceDuringItem,
+  calculateRoomQuorum,
+  findPresider,
+  listParticipants,
+  type RoomAttendance,
+  summarizeMemberAttendance,
+} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
 import {recordedChallenges} from './challenges.ts'
-import {itemAbsenceKey, type ItemStatement, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
+import {type ItemStatement, itemAbsenceKey, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {wasItemConsidered} from './proceedings.ts'
 
@@ -23,7 +31,11 @@ function toTimestamp({row}: Proceedings, hour: string, recorded: string | null):
   return recorded !== null && bangkokDateTime(recorded) === bangkokDateTime(typed) ? recorded : typed
 }
 
-function buildAttendanceRows(proceedings: Proceedings, member: MemberStatement, {openedAt, endedAt}: Hours): AttendanceTable[] {
+function buildAttendanceRows(
+  proceedings: Proceedings,
+  member: MemberStatement,
+  {openedAt, endedAt}: Hours,
+): AttendanceTable[] {
   const {row, stays} = proceedings
   if (member.attendance === 'absent') return []
   const recorded = summarizeMemberAttendance(stays, member.key, row)
@@ -55,7 +67,9 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
         endedAt: toTimestamp(proceedings, meeting.ended, row.endedAt),
       }
     : {openedAt: row.openedAt ?? '', endedAt: row.endedAt ?? ''}
-  const stays = meeting ? input.members.flatMap((member) => buildAttendanceRows(proceedings, member, hours)) : proceedings.stays
+  const stays = meeting
+    ? input.members.flatMap((member) => buildAttendanceRows(proceedings, member, hours))
+    : proceedings.stays
   const room: RoomAttendance = {seats, stays, recalled}
   const presiderId = meeting ? meeting.presider : row.presiderId
   const quorum = calculateRoomQuorum(attendanceAt(room, hours.openedAt))
@@ -93,7 +107,12 @@ type MeetingContext = {room: RoomAttendance; presiderId: string | null} & Pick<P
 
 export type SubmittedItem = ReturnType<typeof interpretItem>
 
-function interpretItem(proceedings: Proceedings, setting: MeetingContext, item: AgendaItemTable, statement: ItemStatement) {
+function interpretItem(
+  proceedings: Proceedings,
+  setting: MeetingContext,
+  item: AgendaItemTable,
+  statement: ItemStatement,
+) {
   const {room} = setting
   const members = room.seats.filter(({counts}) => counts)
   const came = (id: string) => room.stays.some(({memberId}) => memberId === id)

@@ -1,16 +1,16 @@
 // Validates the proceedings form of a meeting for contradictions.
-import {pluckIds, type Problem, Refusal} from '#lib'
+import {type Problem, pluckIds, Refusal} from '#lib'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {validateMeetingPlace} from '../meeting/meeting.actions.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import {buildVoteDecision} from '../resolution/decision.ts'
-import {findPresider, attendanceAt, listParticipants} from '../room/sitting.ts'
+import {attendanceAt, findPresider, listParticipants} from '../room/sitting.ts'
 import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
-import {type SubmittedItem, type SubmittedMeeting, interpretProceedingsForm} from './stated-meeting.ts'
+import {interpretProceedingsForm, type SubmittedItem, type SubmittedMeeting} from './stated-meeting.ts'
 
 /** Whether all fields of a row were parsed. A field that failed parsing is undefined, and already has its own error. */
 const isComplete = (row: object) => !Object.values(row).includes(undefined)
@@ -47,7 +47,9 @@ function validatePresider({meeting, room, hours, hasFailed}: SubmittedMeeting): 
   if (!meeting || hasFailed) return []
   if (meeting.presider && !room.stays.some(({memberId}) => memberId === meeting.presider))
     return [problemAt('presider', 'proceedings.problem.presiderAbsent')]
-  const presider = findPresider(listParticipants(attendanceAt(room, hours.openedAt), []), {presiderId: meeting.presider})
+  const presider = findPresider(listParticipants(attendanceAt(room, hours.openedAt), []), {
+    presiderId: meeting.presider,
+  })
   return presider ? [] : [problemAt('presider', 'proceedings.problem.noPresider')]
 }
 

@@ -2,7 +2,12 @@ import {type Caller, can, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Day} from '#thai'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
-import {resolveActingOnItem, isItemOpenToMembers, type ItemOnAgenda, lockMeetingForItemReader} from '../agenda/item-members.ts'
+import {
+  type ItemOnAgenda,
+  isItemOpenToMembers,
+  lockMeetingForItemReader,
+  resolveActingOnItem,
+} from '../agenda/item-members.ts'
 import {resolveActingMember} from '../committee/acting-member.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -77,7 +82,13 @@ export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: n
   if (!isOwnQuestion(question, tx)) throw forbidden()
   if (question.seenAt !== null) return
   if (question.answer === null || question.version !== version) throw conflict('itemQuestion.problem.changed')
-  await itemQuestions.change(tx, question, {seenAt: tx.now}, 'answer-read', memberEventPayload(item, question.memberName))
+  await itemQuestions.change(
+    tx,
+    question,
+    {seenAt: tx.now},
+    'answer-read',
+    memberEventPayload(item, question.memberName),
+  )
 }
 
 /**

@@ -6,9 +6,9 @@ import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isItemOpenToMembers, listUnrecusedMembers} from '../agenda/item-members.ts'
 import {interestDeclarationPath} from '../agenda/recusal.ts'
 import {findActingMembers} from '../committee/acting-member.ts'
+import {instantButton} from '../meeting/instant-button.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
-import {instantButton} from '../meeting/press.ts'
-import {isOwnQuestion, canWithdrawQuestion, itemAcceptsQuestions} from './question.actions.ts'
+import {canWithdrawQuestion, isOwnQuestion, itemAcceptsQuestions} from './question.actions.ts'
 import {listItemQuestions} from './question.store.ts'
 import {questionsPath} from './question.ts'
 
@@ -19,7 +19,9 @@ export const questionPanels: PanelLoader = async ({db}, caller, {subject, id}, l
   if (!item || !row) return []
   const t = translator(lang)
   const isSecretary = can(caller.ability, 'edit', agendaItemSubject, item)
-  const isMember = isItemOpenToMembers({row, item}) && findActingMembers(await listUnrecusedMembers(db, {row, item}), caller.actor, false) !== null
+  const isMember =
+    isItemOpenToMembers({row, item}) &&
+    findActingMembers(await listUnrecusedMembers(db, {row, item}), caller.actor, false) !== null
   const mayAsk = isMember || (isSecretary && itemAcceptsQuestions({row, item}, true))
   const all = await listItemQuestions(db, id)
   if (all.length === 0 && !mayAsk) return []

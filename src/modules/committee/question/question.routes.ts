@@ -4,9 +4,21 @@ import {field, formGroup, type Routes} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {resolveActingOnItem} from '../agenda/item-members.ts'
 import {loadEditableAgendaItem, loadRequestedAgendaItem} from '../agenda/item-reading.ts'
-import {actingMemberChoice, actingMemberField, validateDateNotInFuture, paperDayField, requireActingMembers} from '../committee/acting-member.ts'
+import {
+  actingMemberChoice,
+  actingMemberField,
+  paperDayField,
+  requireActingMembers,
+  validateDateNotInFuture,
+} from '../committee/acting-member.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
-import {acknowledgeAnswer, answerQuestion, askQuestion, itemAcceptsQuestions, withdrawQuestion} from './question.actions.ts'
+import {
+  acknowledgeAnswer,
+  answerQuestion,
+  askQuestion,
+  itemAcceptsQuestions,
+  withdrawQuestion,
+} from './question.actions.ts'
 import {listItemQuestions} from './question.store.ts'
 import {questionsAnchor, questionsPath} from './question.ts'
 

@@ -11,7 +11,11 @@ const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id})
  * Builds one task for all the given questions about an item. For a secret item, the task names the meeting instead of
  * the item's title.
  */
-function buildQuestionTask(key: string, rows: readonly QuestionOnItem[], days: (first: QuestionOnItem) => Partial<Task>): Task[] {
+function buildQuestionTask(
+  key: string,
+  rows: readonly QuestionOnItem[],
+  days: (first: QuestionOnItem) => Partial<Task>,
+): Task[] {
   const [first] = rows
   if (!first) return []
   const {title, committee, number, year} = first

@@ -88,5 +88,9 @@ async function requestedDraft(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   const order = orNotFound(await findDraftOrderForResolution(db, ability, idParam(ctx, 'order')))
   const text = (parseQueryParams(ctx).q ?? '').trim().slice(0, 200)
-  return {order, text, search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: maxSearchResults}))}
+  return {
+    order,
+    text,
+    search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: maxSearchResults})),
+  }
 }

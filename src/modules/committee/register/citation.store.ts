@@ -25,7 +25,10 @@ export function citableResolutions(db: Reader, ability: Ability, {orderId, most,
   if (id !== undefined) query = query.where('resolution.id', '=', id)
   if (text)
     query = query.where((where) =>
-      where.or([columnMatchesSearch(where.ref('resolution.text'), text), columnMatchesSearch(where.ref('agendaItem.title'), text)]),
+      where.or([
+        columnMatchesSearch(where.ref('resolution.text'), text),
+        columnMatchesSearch(where.ref('agendaItem.title'), text),
+      ]),
     )
   return query.orderBy('resolution.id', 'desc').limit(sql.lit(most)).execute()
 }

@@ -5,13 +5,13 @@ import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawPaperEnt
 import type {ResponsibilityHolder} from '#services/handover'
 import {field, type Input, type VersionedInput} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {assignTaskToOwners, removeAnswerFiles, listTaskOwnerRows} from '../assignment/assignment.actions.ts'
+import {assignTaskToOwners, listTaskOwnerRows, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {answerFileFields, sharedTaskFields} from '../assignment/assignment.fields.ts'
 import {hasLinkedOwner, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {isSameOwner} from '../assignment/owner.ts'
 import {resolveTaskOwners} from '../resolution/resolution.actions.ts'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
-import {resolutions, resolutionTasks, listResolutionTasks} from '../resolution/resolution.store.ts'
+import {listResolutionTasks, resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
@@ -55,7 +55,12 @@ async function editableTask(tx: Tx, id: string, version: number | null = null) {
  * Records the outcome of a resolution's task, with the letter that reported it if there is one.
  * @throws Refusal not-found; conflict: already done, or changed by someone else; invalid at `doneOn`: in the future
  */
-export async function completeResolutionTask(tx: Tx, deps: Deps, id: string, input: TaskCompletionInput): Promise<void> {
+export async function completeResolutionTask(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: TaskCompletionInput,
+): Promise<void> {
   const {doneOn, outcome, paperNumber, scans, version} = input
   const row = await editableTask(tx, id)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
@@ -88,7 +93,13 @@ async function clearOwnerGroupName(tx: Tx, row: ResolutionTaskTable, reason: str
   if (row.groupName === null) return
   for (const {id, groupName} of await listTaskOwnerRows(tx.db, row))
     if (id !== row.id && groupName !== null)
-      await resolutionTasks.change(tx, await resolutionTasks.locked(tx, id, null), {groupName: null}, 'task-corrected', {reason})
+      await resolutionTasks.change(
+        tx,
+        await resolutionTasks.locked(tx, id, null),
+        {groupName: null},
+        'task-corrected',
+        {reason},
+      )
 }
 
 /**
@@ -162,7 +173,12 @@ export const sharedTaskCorrection = resolutionTasks.correction({
  * Reassigns a resolution's task to another person. Progress that was already reported keeps its author.
  * @throws Refusal not-found; conflict: the item concerns the new owner, who could therefore never see the task
  */
-export async function reassignResolutionTask(tx: Tx, id: string, to: ResponsibilityHolder, reason: string): Promise<void> {
+export async function reassignResolutionTask(
+  tx: Tx,
+  id: string,
+  to: ResponsibilityHolder,
+  reason: string,
+): Promise<void> {
   const row = await editableTask(tx, id)
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
   const actor = to.accountId ? await findAccountActor(tx.db, to.accountId, tx.today) : null

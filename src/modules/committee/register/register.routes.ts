@@ -5,46 +5,57 @@ import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {arrangeList, listRoutes} from '#services/lists'
 import {
+  buildPager,
   type Ctx,
   correctionForm,
   formGroup,
+  getPageReader,
   idParam,
   type PersonalReader,
   pageHead,
-  buildPager,
   parseQueryParams,
   type Routes,
-  getPageReader,
   withQuery,
 } from '#web'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
 import {listTaskOwnerRows} from '../assignment/assignment.actions.ts'
 import {validateTaskOwners} from '../assignment/assignment.fields.ts'
-import {assignedTaskPath, groupResolutionTasks, hasLinkedOwner, listTaskOwnerNames, resolutionTaskSubject} from '../assignment/assignment.ts'
+import {
+  assignedTaskPath,
+  groupResolutionTasks,
+  hasLinkedOwner,
+  listTaskOwnerNames,
+  resolutionTaskSubject,
+} from '../assignment/assignment.ts'
 import {taskOwnerWidgets} from '../assignment/owner.ts'
 import {listPermittedCommittees} from '../meeting/meeting.store.ts'
-import {formatResolutionText} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {
-  taskCompletionFields,
   completeResolutionTask,
   sharedTaskCorrection,
   sharedTaskCorrectionFields,
+  taskCompletionFields,
   taskCorrection,
   taskCorrectionFields,
 } from './register.actions.ts'
 import {resolutionsSheet, resolutionTasksSheet} from './register.sheet.ts'
-import {isResolutionTaskOverdue, resolutionOutcomeBadge, resolutionsSource, resolutionTasksSource} from './register.source.ts'
 import {
+  isResolutionTaskOverdue,
+  resolutionOutcomeBadge,
+  resolutionsSource,
+  resolutionTasksSource,
+} from './register.source.ts'
+import {
+  findVisibleResolutionTask,
   listOpenResolutionTasks,
   type ResolutionRow,
-  resolutionsPageSize,
   type ResolutionTaskRow,
+  resolutionsPageSize,
   visibleResolutions,
-  findVisibleResolutionTask,
 } from './register.store.ts'
-import {resolutionsPath, sharedTaskCorrectionPath, resolutionTaskPath, resolutionTasksPath} from './register.ts'
+import {resolutionsPath, resolutionTaskPath, resolutionTasksPath, sharedTaskCorrectionPath} from './register.ts'
 
 const registerTabs = (current: 'resolutions' | 'tasks', t: Translate) => ({
   tabsLabel: t('resolutions.title'),
@@ -56,7 +67,12 @@ const registerTabs = (current: 'resolutions' | 'tasks', t: Translate) => ({
 
 type RegisterParams = {q: string; committee: string; kind: string; after: string}
 
-type ResolutionsPageData = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
+type ResolutionsPageData = {
+  rows: ResolutionRow[]
+  more: boolean
+  asked: RegisterParams
+  committees: {id: string; name: string}[]
+}
 
 function resolutionsPage({rows, more, asked: params, committees}: ResolutionsPageData, {ability, t}: PersonalReader) {
   const {q, committee, kind} = params
@@ -171,7 +187,8 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
     path: resolutionsPath,
     view: 'committee/register/index',
     page: (ctx) => loadResolutions(ctx, deps),
-    sheet: (ctx) => resolutionsSheet(deps.db, requireResolutionReader(ctx, deps), readFilter(ctx).filter, parseQueryParams(ctx)),
+    sheet: (ctx) =>
+      resolutionsSheet(deps.db, requireResolutionReader(ctx, deps), readFilter(ctx).filter, parseQueryParams(ctx)),
   })
   listRoutes(router, deps, {
     path: resolutionTasksPath,

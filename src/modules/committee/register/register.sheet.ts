@@ -2,9 +2,14 @@
 import type {Reader} from '#core'
 import {arrangeSheet, type Sheet} from '#services/lists'
 import type {PageReader} from '#web'
-import {formatResolutionText} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {isResolutionTaskOverdue, resolutionOutcomeBadge, resolutionsSource, resolutionTasksSource} from './register.source.ts'
+import {formatResolutionText} from '../resolution/resolution-wording.ts'
+import {
+  isResolutionTaskOverdue,
+  resolutionOutcomeBadge,
+  resolutionsSource,
+  resolutionTasksSource,
+} from './register.source.ts'
 import type {ResolutionFilter} from './register.store.ts'
 
 type Query = Record<string, string>

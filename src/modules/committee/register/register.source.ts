@@ -4,7 +4,13 @@ import {unitDirectory} from '#modules/personnel'
 import type {ListSource} from '#services/lists'
 import type {Day} from '#thai'
 import type {PageReader} from '#web'
-import {listOpenResolutionTasks, type ResolutionRow, type ResolutionTaskRow, visibleResolutions, type ResolutionFilter} from './register.store.ts'
+import {
+  listOpenResolutionTasks,
+  type ResolutionFilter,
+  type ResolutionRow,
+  type ResolutionTaskRow,
+  visibleResolutions,
+} from './register.store.ts'
 
 export function resolutionOutcomeBadge({way, carried}: ResolutionRow, t: Translate) {
   if (way === 'minutes') return {tone: 'neutral', label: t('resolution.outcome.minutes')}
@@ -34,13 +40,17 @@ export const resolutionsSource = (
   readAll: () => visibleResolutions(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),
 })
 
-export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day): boolean => dueOn !== null && dueOn < today
+export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day): boolean =>
+  dueOn !== null && dueOn < today
 
 /**
  * Defines the columns and rows of the list of open tasks. A task has one row for each owner, so it counts once for
  * every agency that has not finished.
  */
-export async function resolutionTasksSource(db: Reader, {ability, today, t}: PageReader): Promise<ListSource<ResolutionTaskRow>> {
+export async function resolutionTasksSource(
+  db: Reader,
+  {ability, today, t}: PageReader,
+): Promise<ListSource<ResolutionTaskRow>> {
   const directory = await unitDirectory(db)
   /**
    * Returns the agency under which a task is counted. A task assigned to a person or an outside body counts under the

@@ -1,5 +1,13 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, forceJoinOrder, columnMatchesSearch, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  columnMatchesSearch,
+  forceJoinOrder,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {isOutOfService} from '#modules/personnel'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {findCandidateResolutionDates} from './search.store.ts'
@@ -20,7 +28,8 @@ type ResolutionQuery = ResolutionFilter & {parts?: readonly string[]; days?: str
  * Builds a case-insensitive text match. Both sides are lower-cased, because one of the two supported databases is
  * case-sensitive.
  */
-const containsIgnoringCase = (column: string, part: string) => columnMatchesSearch(sql`lower(${sql.ref(column)})`, part.toLowerCase())
+const containsIgnoringCase = (column: string, part: string) =>
+  columnMatchesSearch(sql`lower(${sql.ref(column)})`, part.toLowerCase())
 
 function selectResolutions(db: Reader, ability: Ability, question: ResolutionQuery) {
   const {committeeId, kind, day, id, parts = [], days, limit = resolutionsPageSize + 1} = question
@@ -135,7 +144,10 @@ const selectOverdueTasks = (db: Reader, {rows, today}: OverdueQuery) =>
     )
 
 const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>
-  selectOverdueTasks(db, query).select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')]),
+  selectOverdueTasks(db, query).select(({fn}) => [
+    fn.countAll().as('count'),
+    fn.min('resolutionTask.dueOn').as('dueOn'),
+  ]),
 )
 
 /** Counts the tasks that are overdue or whose owner has left service, and returns their earliest due date. */

@@ -1,5 +1,5 @@
 import {literalMessage} from '#services/briefing'
-import {countTask, maxTaskItems, type ReadTasks, loadTaskItems} from '#services/tasks'
+import {countTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
 import {countOverdueResolutionTasks, listOverdueResolutionTasks} from './register.store.ts'
 import {resolutionTaskPath, resolutionTasksPath} from './register.ts'
 

@@ -1,7 +1,7 @@
 // An index of the text of resolutions, by day. A search first finds the days that may have a match, the latest first,
 // and then reads only their resolutions.
 import {createBucketIndex, type Reader, type Writer} from '#core'
-import {type Day, dayNumber, dayFromNumber, listSpellingVariants} from '#thai'
+import {type Day, dayFromNumber, dayNumber, listSpellingVariants} from '#thai'
 
 const buckets = createBucketIndex('resolutionTrigram')
 
@@ -17,7 +17,8 @@ export async function indexResolutionTexts(db: Writer, resolvedOn: Day, texts: r
 /** Days up to `from` whose resolutions may contain this text, the latest first. */
 export async function findCandidateResolutionDates(db: Reader, text: string, from: Day | null): Promise<Day[]> {
   const found = new Set<number>()
-  for (const each of listSpellingVariants(text)) for (const day of await buckets.find(db, normalizeForIndex(each))) found.add(day)
+  for (const each of listSpellingVariants(text))
+    for (const day of await buckets.find(db, normalizeForIndex(each))) found.add(day)
   const last = from === null ? Number.POSITIVE_INFINITY : dayNumber(from)
   return [...found]
     .filter((day) => day <= last)

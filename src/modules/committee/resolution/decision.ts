@@ -1,10 +1,10 @@
 // Validates a vote and the wording of its resolution.
 import {invalid, type Problem} from '#lib'
 import type {AgendaItemTable} from '../tables.ts'
-import {validateResolutionWording, type ResolutionWording} from './decided.ts'
-import {decidesPenalty, validatePenaltyChoice, insertPenaltyInText} from './penalty.ts'
+import {decidesPenalty, insertPenaltyInText, validatePenaltyChoice} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
-import {toVotesByMember, type VoteTally, tallyVote, type Vote} from './vote.ts'
+import {type ResolutionWording, validateResolutionWording} from './resolution-wording.ts'
+import {tallyVote, toVotesByMember, type Vote, type VoteTally} from './vote.ts'
 
 export type VoteDecision = Pick<Vote, 'way' | 'choices'> & {tally: VoteTally; wording: ResolutionWording}
 

@@ -33,7 +33,9 @@ const negation = /ไม่(?!ร้ายแรง)(?:(?!จึง|แต่)\S
 
 const findMentionedPenalties = (text: string): PenaltyChoice[] =>
   penaltyChoices.filter((choice) =>
-    [...text.matchAll(penaltyPatterns[choice])].some(({index}) => !negation.test(text.slice(Math.max(0, index - 27), index))),
+    [...text.matchAll(penaltyPatterns[choice])].some(
+      ({index}) => !negation.test(text.slice(Math.max(0, index - 27), index)),
+    ),
   )
 
 /**

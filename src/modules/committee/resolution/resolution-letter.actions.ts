@@ -10,8 +10,13 @@ import {meetings} from '../meeting/meeting.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {buildLetterRequestText, resolutionLetterTemplate, filterTasksByOwner} from './resolution-letter.page.ts'
-import {resolutionLetters, listResolutionLetters, findResolutionForLetter, type ResolutionForLetter} from './resolution-letter.store.ts'
+import {buildLetterRequestText, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
+import {
+  findResolutionForLetter,
+  listResolutionLetters,
+  type ResolutionForLetter,
+  resolutionLetters,
+} from './resolution-letter.store.ts'
 
 export const resolutionLetterFields = {
   concerned: field.hidden(optionalText(255)),
@@ -115,11 +120,19 @@ export async function redraftResolutionLetters(tx: Tx, before: readonly Resoluti
   }
 }
 
-type SendingDetails = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null; isSamePaper?: boolean}
+type SendingDetails = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {
+  reason?: string | null
+  isSamePaper?: boolean
+}
 type LetterIds = {id: string; resolutionId: string; unitId: string}
 
 /** Archives a letter if it has a sending date. A later change is archived as a new version, with its reason. */
-async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: SendingDetails): Promise<void> {
+async function archiveIfSent(
+  tx: Tx,
+  deps: Deps,
+  {id, resolutionId, unitId}: LetterIds,
+  sent: SendingDetails,
+): Promise<void> {
   if (sent.sentOn === null) return
   await archiveIssuedDocument(tx, deps, resolutionLetterTemplate, id, {
     on: sent.sentOn,

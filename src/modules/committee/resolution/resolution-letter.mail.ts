@@ -3,7 +3,7 @@
 import {can, type Deps, translator} from '#core'
 import {findUnitByName} from '#modules/personnel'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
-import {loadIssuedEnclosure, findLastEditionNumber} from '#services/documents'
+import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {assignmentHeadRoles} from '../assignment/assignment.ts'
 import {loadCommitteeRef} from '../meeting/meeting.store.ts'
@@ -11,7 +11,7 @@ import {isInquiryCommittee} from '../meeting/meeting.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {isResolutionLetterOutdated} from './resolution-letter.page.ts'
-import {listResolutionLetters, findResolutionForLetter} from './resolution-letter.store.ts'
+import {findResolutionForLetter, listResolutionLetters} from './resolution-letter.store.ts'
 
 const thai = translator('th')
 const kind = 'resolution-letter'
@@ -51,7 +51,11 @@ export const resolutionMail: DispatchSource = {
           if (heads.length > 0) return heads
           const unit = await findUnitByName(db, row.concerned ?? row.addressee)
           if (!unit) return [{name: row.addressee, accountId: null}]
-          return listRecipientsByRole(deps, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
+          return listRecipientsByRole(
+            deps,
+            unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'],
+            unit.id,
+          )
         },
         contentFor: async () => ({subject: label, enclosures: [await loadIssuedEnclosure(deps, kind, row.id)]}),
       }

@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {findOfficeHolderName, linesToBlocks, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {findOfficeHolderName, formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {
   type DocumentBody,
   type DocumentTemplate,
@@ -16,13 +16,13 @@ import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {groupAddressees} from '../assignment/owner.ts'
 import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
-import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
+import {formatSecretariatName, spaceBeforeAbbreviation} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {formatVoteCount, formatResolutionLines, hasVoteCount} from './decided.ts'
-import {resolutions, listResolutionTasks} from './resolution.store.ts'
+import {listResolutionTasks, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {letterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
 import {resolutionLetterPath} from './resolution-letter.ts'
+import {formatResolutionLines, formatVoteCount, hasVoteCount} from './resolution-wording.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
@@ -50,7 +50,11 @@ export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concer
  * Builds the default paragraphs that follow the quoted resolution in a letter, which ask the party concerned to carry
  * out its tasks.
  */
-export function buildLetterRequestText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
+export function buildLetterRequestText(
+  tasks: readonly ResolutionTaskTable[],
+  concerned: string,
+  today: string,
+): string {
   const own = groupResolutionTasks(filterTasksByOwner(tasks, concerned))
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
@@ -118,7 +122,8 @@ export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
   const found = await letterWithResolution(db, letterId)
   if (!found) return false
   const {resolution, letter} = found
-  if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await listResolutionTasks(db, resolution.id))) return true
+  if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await listResolutionTasks(db, resolution.id)))
+    return true
   const issued = await loadLastEditionModel<ReturnType<typeof letterSheet>>(db, resolutionLetterTemplate.name, letterId)
   if (!issued) return false
   const {meetingNumber, opening, resolved} = issued
@@ -143,7 +148,9 @@ const meetingNumberOf = ({number, year}: ResolutionForLetter): string => `${numb
 const paragraphsOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '')
 
 const resolvedLines = (resolution: ResolutionForLetter): string[] =>
-  formatResolutionLines(resolution, hasVoteCount(resolution) ? [formatVoteCount(resolution, thai)] : [], thai).flatMap(paragraphsOf)
+  formatResolutionLines(resolution, hasVoteCount(resolution) ? [formatVoteCount(resolution, thai)] : [], thai).flatMap(
+    paragraphsOf,
+  )
 
 const defaultLetterBody = `
   ด้วย{คณะกรรมการ} ในการประชุมครั้งที่ {ครั้งที่ประชุม} เมื่อวันที่ {วันประชุม} ได้พิจารณาเรื่อง {ชื่อเรื่อง} แล้วมีมติ ดังนี้
@@ -165,7 +172,12 @@ const letterBody = (resolution: ResolutionForLetter, letter: ResolutionLetterTab
     optional: {ชื่อเรื่อง: resolution.title.replace(/^เรื่อง\s+/, '')},
   })
 
-function letterSheet(resolution: ResolutionForLetter, row: ResolutionLetterTable, office: string, document: DocumentBody) {
+function letterSheet(
+  resolution: ResolutionForLetter,
+  row: ResolutionLetterTable,
+  office: string,
+  document: DocumentBody,
+) {
   const {committeeName, secrecy} = resolution
   return {
     title: `แจ้งมติ${spaceBeforeAbbreviation(committeeName)}`,

@@ -3,11 +3,11 @@ import type {ReadTasks} from '#services/tasks'
 import {callout, type PanelLoader, withQuery} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listTaskOwnerNames} from '../assignment/assignment.ts'
-import {resolutions, listResolutionTasks} from './resolution.store.ts'
+import {listResolutionTasks, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {isResolutionLetterOutdated} from './resolution-letter.page.ts'
 import {listPossiblyOutdatedLetters, listResolutionLetters} from './resolution-letter.store.ts'
-import {resolutionLetterPath, resolutionLettersPath, listNamesWithoutLetter} from './resolution-letter.ts'
+import {listNamesWithoutLetter, resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
 
 /** Shows the secretary, beside a resolution, who was notified of it by letter and who was not. */
 export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
@@ -44,7 +44,9 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
 export const outdatedLetterTasks: ReadTasks = async ({db}, {ability}) => {
   const tasks = []
   for (const {id, resolutionId, addressee} of await listPossiblyOutdatedLetters(db, ability)) {
-    const last = (await listResolutionLetters(db, resolutionId)).findLast((it) => it.sentOn && it.addressee === addressee)
+    const last = (await listResolutionLetters(db, resolutionId)).findLast(
+      (it) => it.sentOn && it.addressee === addressee,
+    )
     if (last?.id !== id || !(await isResolutionLetterOutdated(db, id))) continue
     const about = {key: 'resolutionLetter.sent', values: {letter: last.letter ?? '', day: last.sentOn ?? ''}}
     tasks.push({label: {key: 'resolutionLetter.tile'}, about, href: resolutionLetterPath(last)})

@@ -1,18 +1,38 @@
 import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {findUnitByName} from '#modules/personnel'
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {draftCallout, duplicateNumberQuestions, showIssuedDocument, signerNote} from '#services/documents'
-import {type Ctx, formGroup, idParam, loadEntry, parseQueryParams, type Routes, translatorFor, withdrawalForm} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  idParam,
+  loadEntry,
+  parseQueryParams,
+  type Routes,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
 import {groupAddressees} from '../assignment/owner.ts'
-import {hasUnfilledBlank} from './decided.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {changeResolutionLetter, validateResolutionLetter, resolutionLetterFields, resolutionLetterWithdrawal, addResolutionLetter} from './resolution-letter.actions.ts'
-import {defaultResolutionLetter, isResolutionLetterOutdated, resolutionItemPath, resolutionLetterTemplate} from './resolution-letter.page.ts'
-import {listResolutionLetters, findResolutionForLetter} from './resolution-letter.store.ts'
+import {
+  addResolutionLetter,
+  changeResolutionLetter,
+  resolutionLetterFields,
+  resolutionLetterWithdrawal,
+  validateResolutionLetter,
+} from './resolution-letter.actions.ts'
+import {
+  defaultResolutionLetter,
+  isResolutionLetterOutdated,
+  resolutionItemPath,
+  resolutionLetterTemplate,
+} from './resolution-letter.page.ts'
+import {findResolutionForLetter, listResolutionLetters} from './resolution-letter.store.ts'
 import {resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
+import {hasUnfilledBlank} from './resolution-wording.ts'
 
 const lettersRoute = resolutionLettersPath(':id')
 const letterRoute = `${lettersRoute}/:letter`
@@ -39,8 +59,16 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       async values({entry: letter, ...resolution}, ctx) {
         if (letter) return letter
         const concerned = readConcernedName(ctx, null)
-        const draft = defaultResolutionLetter(resolution, await listResolutionTasks(deps.db, resolution.id), concerned, deps.clock.today())
-        return {...draft, addressee: groupAddressees.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned}
+        const draft = defaultResolutionLetter(
+          resolution,
+          await listResolutionTasks(deps.db, resolution.id),
+          concerned,
+          deps.clock.today(),
+        )
+        return {
+          ...draft,
+          addressee: groupAddressees.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned,
+        }
       },
       version: ({entry: letter}) => letter?.version,
       page: ({entry: letter, ...resolution}, t, ctx) => ({
@@ -60,7 +88,9 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
             }),
       check: (input, resolution) => validateResolutionLetter(input, resolution.resolvedOn, deps.clock.today()),
       run: (tx, {id, entry: letter}, input, {version}) =>
-        letter ? changeResolutionLetter(tx, deps, id, letter.id, {...input, version}) : addResolutionLetter(tx, deps, id, input),
+        letter
+          ? changeResolutionLetter(tx, deps, id, letter.id, {...input, version})
+          : addResolutionLetter(tx, deps, id, input),
       flash,
     })
   form('removal', {
@@ -101,5 +131,8 @@ const readConcernedName = (ctx: Ctx, letter: {concerned: string | null} | null):
 async function findUnitHeadTitle(deps: Deps, name: string): Promise<string | null> {
   const unit = name === '' ? null : await findUnitByName(deps.db, name)
   if (!unit) return null
-  return formatOfficePosition(unit.kind === 'province' ? 'governor' : 'unit-head', await loadOfficeNames(deps, deps.db, unit.id))
+  return formatOfficePosition(
+    unit.kind === 'province' ? 'governor' : 'unit-head',
+    await loadOfficeNames(deps, deps.db, unit.id),
+  )
 }

@@ -1,25 +1,39 @@
 import type {Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, newId, notFound, orNotFound} from '#lib'
+import {conflict, invalid, invalidField, newId, notFound, orNotFound, pluckIds} from '#lib'
 import {problemAt} from '#web/fields'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
-import {findInterestConflicts} from '../agenda/recusal-finding.ts'
+import {findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
 import type {SharedTask} from '../assignment/assignment.fields.ts'
 import {hasLinkedOwner} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver, type TaskOwner} from '../assignment/owner.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
-import {assertQuorum, assertMinutesUnconfirmed, chosenPresider, ensureItemOpen} from '../room/item-in-room.actions.ts'
+import {assertMinutesUnconfirmed, assertQuorum, chosenPresider, ensureItemOpen} from '../room/item-in-room.actions.ts'
 import {lockMeetingRoom} from '../room/room.actions.ts'
-import {findOpenItemPresider, calculateRoomQuorum, type RoomAttendance, attendanceDuringItem, listParticipants, listClosedItemParticipants} from '../room/sitting.ts'
+import {
+  attendanceDuringItem,
+  calculateRoomQuorum,
+  findOpenItemPresider,
+  listClosedItemParticipants,
+  listParticipants,
+  type RoomAttendance,
+} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, RecusalTable, ResolutionTable} from '../tables.ts'
-import {outvotedSide, notedWording, canAddTaskToNotedItem} from './decided.ts'
 import {buildVoteDecision, type VoteDecision} from './decision.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
-import {ballots, listResolutionBallots, insertBallots, resolutionOfItem, resolutions, listResolutionTasks} from './resolution.store.ts'
+import {
+  ballots,
+  insertBallots,
+  listResolutionBallots,
+  listResolutionTasks,
+  resolutionOfItem,
+  resolutions,
+} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {redraftResolutionLetters} from './resolution-letter.actions.ts'
+import {canAddTaskToNotedItem, notedWording, outvotedSide} from './resolution-wording.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
@@ -33,7 +47,12 @@ export async function resolveAgendaItem(tx: Tx, meetingId: string, itemId: strin
   if (!findOpenItemPresider(participants, item, row)) throw conflict('room.problem.noPresider')
   const id = await addResolution(tx, {row, room, item, recusals}, decision)
   const presiderId = chosenPresider(participants, item, row)
-  await agendaItems.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: decision.wording.text, presiderId})
+  await agendaItems.update(tx, item, {
+    state: 'decided',
+    closedAt: tx.now,
+    resolution: decision.wording.text,
+    presiderId,
+  })
   return id
 }
 
@@ -146,7 +165,9 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
 export async function removeDissent(tx: Tx, meetingId: string, itemId: string, ballotId: string): Promise<void> {
   const {room, resolution} = await editableResolution(tx, meetingId, itemId)
   await assertMinutesUnconfirmed(tx, meetingId)
-  const ballot = (await listResolutionBallots(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
+  const ballot = (await listResolutionBallots(tx.db, resolution.id)).find(
+    ({id, reason}) => id === ballotId && reason !== null,
+  )
   if (!ballot) throw notFound()
   const name = room.seats.find(({id}) => id === ballot.memberId)?.name ?? ''
   const payload = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}

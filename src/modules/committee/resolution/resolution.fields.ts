@@ -46,7 +46,11 @@ export const voteMethodWidgets = (method: VoteMethod) => ({
 })
 
 export const resolutionTextField = field.textarea(20_000, {rows: 5})
-export const alternativeDecisionField = field.textarea(8000, {help: 'resolution.field.insteadHelp', optional: true, rows: 3})
+export const alternativeDecisionField = field.textarea(8000, {
+  help: 'resolution.field.insteadHelp',
+  optional: true,
+  rows: 3,
+})
 
 export const voteFields = {
   ...voteCountFields,

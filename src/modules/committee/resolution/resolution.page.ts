@@ -8,20 +8,29 @@ import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {describeItemOutcome, quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'
-import {sharedTaskCorrectionPath, resolutionTaskPath} from '../register/register.ts'
-import {findOpenItemPresider, type calculateRoomQuorum} from '../room/sitting.ts'
+import {resolutionTaskPath, sharedTaskCorrectionPath} from '../register/register.ts'
+import {type calculateRoomQuorum, findOpenItemPresider} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
-import {formatVoteCount, formatResolutionText, formatResolutionLines, hasUnfilledBlank, outvotedSide} from './decided.ts'
 import {decidesPenalty, insertPenaltyInText} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
+import {
+  formatResolutionLines,
+  formatResolutionText,
+  formatVoteCount,
+  hasUnfilledBlank,
+  outvotedSide,
+} from './resolution-wording.ts'
 import type {BallotTable} from './tables.ts'
-import {toVotesByMember, tallyVote, type VoteMethod, voteMethods} from './vote.ts'
+import {tallyVote, toVotesByMember, type VoteMethod, voteMethods} from './vote.ts'
 
 /**
  * Returns the default text of an item's resolution: its proposal, or the template for its type. An item that confirms
  * minutes uses its title.
  */
-export function defaultResolutionText({proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable, t: Translate): string {
+export function defaultResolutionText(
+  {proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable,
+  t: Translate,
+): string {
   // The proposal of a disciplinary case is not used, because it only asks the committee to consider the case.
   if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
@@ -38,10 +47,14 @@ export function voteQuestions(vote: Omit<VoteInput, 'penalty'> & Partial<VoteInp
   const {tally} = counted
   const thai = translator('th')
   const carried = tally.carried ? 1 : 0
-  const count = carried ? [] : [formatVoteCount({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
+  const count = carried
+    ? []
+    : [formatVoteCount({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
   const motion = insertPenaltyInText(vote.text ?? '', vote.penalty ?? null)
   const text = formatResolutionLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
-  return carried === 0 || text.includes('…') || hasUnfilledBlank(text) ? [{key: 'resolution.willPrint', values: {text}}] : []
+  return carried === 0 || text.includes('…') || hasUnfilledBlank(text)
+    ? [{key: 'resolution.willPrint', values: {text}}]
+    : []
 }
 
 type VoteFormData = {

@@ -1,24 +1,30 @@
 import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {noteLateEntry} from '#services/from-paper'
-import {type Ctx, redirectAfterChange, field, type Routes, translatorFor} from '#web'
+import {type Ctx, field, type Routes, redirectAfterChange, translatorFor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {loadEditableAgendaItem, agendaItemForms, loadItemWithSitting, agendaItemRoute, itemTitleAsLead} from '../agenda/item-reading.ts'
-import {validateTaskOwners, sharedTaskFields} from '../assignment/assignment.fields.ts'
+import {
+  agendaItemForms,
+  agendaItemRoute,
+  itemTitleAsLead,
+  loadEditableAgendaItem,
+  loadItemWithSitting,
+} from '../agenda/item-reading.ts'
+import {sharedTaskFields, validateTaskOwners} from '../assignment/assignment.fields.ts'
 import {taskOwnerWidgets} from '../assignment/owner.ts'
 import {roomPath} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
 import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
-import {minutesToConfirm, listVisibleUnansweredRemarks} from '../minutes/minutes.store.ts'
-import {calculateRoomQuorum, listParticipants, listClosedItemParticipants} from '../room/sitting.ts'
+import {listVisibleUnansweredRemarks, minutesToConfirm} from '../minutes/minutes.store.ts'
+import {calculateRoomQuorum, listClosedItemParticipants, listParticipants} from '../room/sitting.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
-import {outvotedSide, canAddTaskToNotedItem} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addResolutionTask, recordDissent, removeDissent, resolveAgendaItem} from './resolution.actions.ts'
-import {remarkAnswerRows, memberVoteRows, voteMethodWidgets, dissentFields, voteFields} from './resolution.fields.ts'
-import {defaultResolutionText, buildVoteFormHeader, voteQuestions} from './resolution.page.ts'
+import {dissentFields, memberVoteRows, remarkAnswerRows, voteFields, voteMethodWidgets} from './resolution.fields.ts'
+import {buildVoteFormHeader, defaultResolutionText, voteQuestions} from './resolution.page.ts'
 import {listResolutionBallots, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
+import {canAddTaskToNotedItem, outvotedSide} from './resolution-wording.ts'
 import {voteMethods} from './vote.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {

@@ -1,11 +1,11 @@
 import {can} from '#core'
-import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {meetingRuleTerms} from '../meeting/shares.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {outvotedSide} from './decided.ts'
 import {countDissentReasons, resolutionsToEvaluate} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
+import {outvotedSide} from './resolution-wording.ts'
 import {resolutionResolvingForm} from './resolving-forms.ts'
 
 const resolutionFacts: Subject = {
@@ -97,7 +97,11 @@ export const resolutionRuleSubject: RuleSubject = {
               votesAgainst: row.votesAgainst,
               castingVote: row.casting,
               carried: row.carried === 1,
-              dissentersWithoutReason: countUnexplainedDissents(row.way, outvotedSide(row).count, reasons.get(row.id) ?? 0),
+              dissentersWithoutReason: countUnexplainedDissents(
+                row.way,
+                outvotedSide(row).count,
+                reasons.get(row.id) ?? 0,
+              ),
               conflictedVoters: row.conflicted,
               challengedPresent: row.challengedPresent,
               keptBySecretVote: row.challengedPresent > 0,

@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  type RecordBatch,
   canSome,
   entity,
   type Reader,
+  type RecordBatch,
   readBatch,
   readInBatches,
   visible,
@@ -99,7 +99,6 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
     .execute()
   return new Map(rows.map(({id, title}) => [id, title]))
 }
-
 
 /**
  * Loads a batch of resolutions for the compliance rules, with the item's title and the meeting details that determine

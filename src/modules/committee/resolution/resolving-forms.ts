@@ -1,6 +1,6 @@
 // Finds the form that corrects a resolution. Nothing can be corrected once the minutes are confirmed.
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {voteCorrectionPath} from '../correction/correction.ts'
 import {proceedingsItemPath} from '../proceedings/proceedings.ts'

@@ -1,5 +1,5 @@
 // Counts a vote and says whether it was carried (s.82).
-import {type MotionVotes, isMotionCarried, isTiedVote} from '../meeting/procedure.ts'
+import {isMotionCarried, isTiedVote, type MotionVotes} from '../meeting/procedure.ts'
 
 export const voteMethods = ['assent', 'show', 'by-name', 'secret'] as const
 export type VoteMethod = (typeof voteMethods)[number]
@@ -15,8 +15,11 @@ export type Vote = {
 }
 
 /** Each member's vote, from the rows of the form. */
-export const toVotesByMember = ({choices}: {choices: readonly {key: string; choice: VoteChoice | null}[]}): Vote['choices'] =>
-  new Map(choices.map(({key, choice}) => [key, choice]))
+export const toVotesByMember = ({
+  choices,
+}: {
+  choices: readonly {key: string; choice: VoteChoice | null}[]
+}): Vote['choices'] => new Map(choices.map(({key, choice}) => [key, choice]))
 
 export type VoteTally = MotionVotes & {abstained: number; carried: boolean}
 

@@ -3,11 +3,11 @@ import {conflict, invalid, notFound, type Problem} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {sameText} from '#thai'
 import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
-import {recusals, listItemRecusals} from '../agenda/recusal.store.ts'
+import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
-import {syncItemRecusals} from '../agenda/recusal-finding.ts'
+import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {findNextMeeting, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
@@ -16,7 +16,7 @@ import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import type {RecusalInput} from './room.actions.ts'
 import {conflictWithValues, lockMeetingRoom} from './room.actions.ts'
-import {calculateRoomQuorum, type RoomAttendance, listParticipants} from './sitting.ts'
+import {calculateRoomQuorum, listParticipants, type RoomAttendance} from './sitting.ts'
 
 /**
  * Locks and returns the item under discussion. A waiting item is opened automatically, unless it is restricted, because
@@ -54,8 +54,11 @@ export const clearedItemAttendance = {absentees: null, presiderId: null}
  * Returns the ID of the chosen presider to store on an item that is being closed: the item's own if that member takes
  * part, or else the meeting's.
  */
-export const chosenPresider = (participants: readonly Seat[], item: AgendaItemTable, row: MeetingTable): string | null =>
-  participants.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId
+export const chosenPresider = (
+  participants: readonly Seat[],
+  item: AgendaItemTable,
+  row: MeetingTable,
+): string | null => (participants.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId)
 
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
 export async function openAgendaItem(tx: Tx, meetingId: string, id: string): Promise<void> {
@@ -63,10 +66,16 @@ export async function openAgendaItem(tx: Tx, meetingId: string, id: string): Pro
   const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
-  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
+  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open'))
+    throw conflict('room.problem.anotherOpen')
   // Recusals are checked again, because the members or their relatives may have changed since the agenda was made.
   await syncItemRecusals(tx, item, room.seats)
-  await agendaItems.change(tx, item, {state: 'open', openedAt: tx.now, orderTaken: null, ...clearedItemAttendance}, 'opened')
+  await agendaItems.change(
+    tx,
+    item,
+    {state: 'open', openedAt: tx.now, orderTaken: null, ...clearedItemAttendance},
+    'opened',
+  )
 }
 
 /**
@@ -190,7 +199,8 @@ export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusal
   const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   if (recusal.liftedAt !== null) throw conflictWithValues('room.problem.backAlready', {name})
-  if (recusal.way === 'found' && recusal.ground === 'party') throw conflictWithValues('room.problem.concernsHim', {name})
+  if (recusal.way === 'found' && recusal.ground === 'party')
+    throw conflictWithValues('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   // The records are checked again, because no automatic recusal was added while the member's own declaration was in
   // force.

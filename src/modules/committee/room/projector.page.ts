@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import {type PersonalReader, pageHead} from '#web'
-import {enclosureNumber, agendaItemSubject} from '../agenda/agenda-item.ts'
+import {agendaItemSubject, enclosureNumber} from '../agenda/agenda-item.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
@@ -12,7 +12,7 @@ import {meetingBadge} from '../meeting/meetings.page.ts'
 import {agendaItemBadge, describeItemOutcome} from '../meeting/now.page.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {formatPageRange} from '../pack/pack.ts'
-import {formatResolutionText} from '../resolution/decided.ts'
+import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 
 export async function projectorPage(deps: Deps, row: MeetingRow, reader: PersonalReader) {

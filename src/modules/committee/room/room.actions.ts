@@ -2,18 +2,27 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {field, type Input} from '#web'
-import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {recusalMethods} from '../agenda/recusal.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
-import {type MeetingRow, findNextMeeting, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
+import {findNextMeeting, type MeetingRow, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {endAttendancePeriods, attendancePeriods, listMeetingAttendance} from './attendance.store.ts'
-import {listAbsentSeats, isStillPresent, isDeferredAtMeetingEnd, findPresider, calculateRoomQuorum, type RoomAttendance, hasReducedQuorum, listParticipants} from './sitting.ts'
+import {attendancePeriods, endAttendancePeriods, listMeetingAttendance} from './attendance.store.ts'
+import {
+  calculateRoomQuorum,
+  findPresider,
+  hasReducedQuorum,
+  isDeferredAtMeetingEnd,
+  isStillPresent,
+  listAbsentSeats,
+  listParticipants,
+  type RoomAttendance,
+} from './sitting.ts'
 
 export const recusalFields = {
   memberId: field.reference({label: 'room.recuse.member'}),
@@ -28,7 +37,8 @@ export const recusalFields = {
 }
 export type RecusalInput = Input<typeof recusalFields>
 
-export const conflictWithValues = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
+export const conflictWithValues = (key: string, values: Record<string, string | number>) =>
+  new Refusal('conflict', {key, values})
 
 /**
  * Locks the meeting and loads its seats and attendance. The lock serialises two secretaries who act at the same time.
@@ -56,12 +66,18 @@ type Arrival = {substitute?: string | null; online?: boolean}
  * Records the arrival of a member or a substitute.
  * @throws Refusal conflict: the member or a substitute is already present, or the committee allows no substitutes
  */
-export async function recordMemberArrival(tx: Tx, id: string, memberId: string, {substitute = null, online = false}: Arrival = {}) {
+export async function recordMemberArrival(
+  tx: Tx,
+  id: string,
+  memberId: string,
+  {substitute = null, online = false}: Arrival = {},
+) {
   const {row, room} = await lockMeetingRoom(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
   const there = room.stays.find((stay) => stay.memberId === memberId && isStillPresent(stay))
-  if (there?.substitute) throw conflictWithValues('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
+  if (there?.substitute)
+    throw conflictWithValues('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
   if (there && substitute !== null) throw conflictWithValues('room.problem.sitsHimself', {name: seat.name})
   if (there) throw conflictWithValues('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
   if (substitute !== null && !committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes)
@@ -132,9 +148,13 @@ export async function choosePresider(tx: Tx, id: string, memberId: string): Prom
 /** Defers the items left undecided. They go on the next agenda as soon as there is one. @returns how many there are */
 export async function deferUndecidedItems(tx: Tx, row: MeetingTable, endedAt = tx.now): Promise<number> {
   const isUnheard = ({part, state}: AgendaItemTable) => row.openedAt === null && part === 1 && state === 'waiting'
-  const left = (await listAllAgendaItems(tx.db, row.id)).filter((item) => isDeferredAtMeetingEnd(item) || isUnheard(item))
+  const left = (await listAllAgendaItems(tx.db, row.id)).filter(
+    (item) => isDeferredAtMeetingEnd(item) || isUnheard(item),
+  )
   for (const item of left)
-    await agendaItems.change(tx, item, {state: 'deferred', closedAt: endedAt}, 'deferred', {before: {title: item.title}})
+    await agendaItems.change(tx, item, {state: 'deferred', closedAt: endedAt}, 'deferred', {
+      before: {title: item.title},
+    })
   const next = await findNextMeeting(tx.db, row)
   if (next) await carryOverAgendaItems(tx, next, left)
   return left.length

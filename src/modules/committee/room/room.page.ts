@@ -7,16 +7,24 @@ import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {withheldItemsText} from '../agenda/withheld-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {instantButton} from '../meeting/instant-button.ts'
 import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
-import {pendingConfirmationPath, agendaItemBadge, describeItemOutcome, quorumValues} from '../meeting/now.page.ts'
-import {instantButton} from '../meeting/press.ts'
+import {agendaItemBadge, describeItemOutcome, pendingConfirmationPath, quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {listAbsentSeats, isStillPresent, isDeferredAtMeetingEnd, findOpenItemPresider, calculateRoomQuorum, attendanceOfFinishedMeeting, listParticipants} from './sitting.ts'
+import {
+  attendanceOfFinishedMeeting,
+  calculateRoomQuorum,
+  findOpenItemPresider,
+  isDeferredAtMeetingEnd,
+  isStillPresent,
+  listAbsentSeats,
+  listParticipants,
+} from './sitting.ts'
 
 /**
  * The data for the secretary's live page. `unconfirmed` lists the earlier minutes that items of this meeting were to
@@ -59,11 +67,21 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
     quorum: callout(
       quorum.holds ? 'good' : 'attention',
       then
-        ? t(quorum.holds ? 'room.quorumHeld' : 'room.quorumFailed', {...quorumValues(quorum), hour: formatClockTime(then.at)})
+        ? t(quorum.holds ? 'room.quorumHeld' : 'room.quorumFailed', {
+            ...quorumValues(quorum),
+            hour: formatClockTime(then.at),
+          })
         : t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)),
-      presider ? t('room.presides', {name: presider.name}) : participants.length > 0 ? t('room.problem.noPresider') : null,
+      presider
+        ? t('room.presides', {name: presider.name})
+        : participants.length > 0
+          ? t('room.problem.noPresider')
+          : null,
     ),
-    choose: running && !presider && participants.length > 0 ? participants.map((seat) => choosePresiderButton(row.id, seat, t)) : [],
+    choose:
+      running && !presider && participants.length > 0
+        ? participants.map((seat) => choosePresiderButton(row.id, seat, t))
+        : [],
     members: sitting.seats.map((seat) => buildMemberRow(sitting, replies, seat, open, running && !isEarly, reader)),
     early: isEarly ? callout('info', t('memberActs.early', {day: row.heldOn})) : null,
     proceedings: isPastAndUnrecorded(row, reader.today) ? proceedingsNotice(row.id, t) : null,
@@ -84,7 +102,9 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
         outcome: describeItemOutcome(sitting, item.id, t),
         confirm: pendingConfirmationPath(sitting, item, unconfirmed),
         noted: mayOpen(item) && item !== current && !restricted.has(item.id) ? closeItemButton(item, 'noted', t) : null,
-        open: mayOpen(item) ? instantButton({action: `${agendaItemPath(item)}/opening`, label: t('room.openItem')}, t) : null,
+        open: mayOpen(item)
+          ? instantButton({action: `${agendaItemPath(item)}/opening`, label: t('room.openItem')}, t)
+          : null,
       })),
     end: row.state === 'open' ? endMeetingButton(sitting, t) : null,
   }
@@ -103,7 +123,11 @@ const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ab
 
 const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PersonalReader['t']) =>
   instantButton(
-    {action: `${agendaItemPath(item)}/closing`, label: t(as === 'noted' ? 'room.noted' : 'room.deferred'), hidden: {as}},
+    {
+      action: `${agendaItemPath(item)}/closing`,
+      label: t(as === 'noted' ? 'room.noted' : 'room.deferred'),
+      hidden: {as},
+    },
     t,
   )
 
@@ -153,7 +177,8 @@ function buildMemberRow(
   const {row, stays, recusals} = sitting
   const own = stays.filter(({memberId}) => memberId === seat.id)
   const now = own.find(isStillPresent)
-  const out = open && recusals.some((each) => each.itemId === open.id && each.memberId === seat.id && isRecusalActive(each))
+  const out =
+    open && recusals.some((each) => each.itemId === open.id && each.memberId === seat.id && isRecusalActive(each))
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const substitute = (now ?? own.findLast((stay) => stay.substitute !== null))?.substitute
   const path = meetingPath(row.id)
@@ -178,7 +203,10 @@ function buildMemberRow(
     arrive: running && !now ? instantButton({action: `${path}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
     joinOnline:
       running && !now && row.electronic === 1
-        ? instantButton({action: `${path}/arrivals`, label: t('room.joinOnline'), hidden: {...hidden, online: 'yes'}}, t)
+        ? instantButton(
+            {action: `${path}/arrivals`, label: t('room.joinOnline'), hidden: {...hidden, online: 'yes'}},
+            t,
+          )
         : null,
     depart: running && now ? instantButton({action: `${path}/departures`, label: t('room.depart'), hidden}, t) : null,
     substitutes:
@@ -207,7 +235,8 @@ function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: Pers
     vote: `${path}/resolution`,
     noted: closeItemButton(item, 'noted', t),
     deferred: closeItemButton(item, 'deferred', t),
-    putBack: item.state === 'open' ? instantButton({action: `${path}/opening/removal`, label: t('room.putBack')}, t) : null,
+    putBack:
+      item.state === 'open' ? instantButton({action: `${path}/opening/removal`, label: t('room.putBack')}, t) : null,
     notes: buildNotesForm(item, t),
   }
 }

@@ -1,29 +1,36 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, type Routes, getPageReader, show, withdrawalButton} from '#web'
+import {type Ctx, field, formGroup, getPageReader, type Routes, show, withdrawalButton} from '#web'
 import {choice, optionalText, requiredTickedIds} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listEarlierDiscussionNotes} from '../agenda/deferral.ts'
 import {possibleConflictsNotice} from '../agenda/item-members.ts'
 import {agendaItemForms, agendaItemRoute, type MeetingItem} from '../agenda/item-reading.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {type MeetingRow, listMeetingReplies} from '../meeting/meeting.store.ts'
+import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {requireEditableMeeting, meetingCrumbs, requireVisibleMeeting, seatOptions} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting, seatOptions} from '../meeting/meeting-reading.ts'
 import {minutesToConfirm} from '../minutes/minutes.store.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
-import {closeAgendaItem, liftRecusal, saveDiscussionNotes, openAgendaItem, itemOpeningWithdrawal, recuseMember} from './item-in-room.actions.ts'
+import {
+  closeAgendaItem,
+  itemOpeningWithdrawal,
+  liftRecusal,
+  openAgendaItem,
+  recuseMember,
+  saveDiscussionNotes,
+} from './item-in-room.actions.ts'
 import {projectorPage} from './projector.page.ts'
 import {
-  recordMemberArrival,
-  recordMemberArrivals,
+  abandonMeetingWithoutQuorum,
   assertMeetingCanBeHeld,
   choosePresider,
-  recordMemberDeparture,
   endMeeting,
-  abandonMeetingWithoutQuorum,
   openMeeting,
+  recordMemberArrival,
+  recordMemberArrivals,
+  recordMemberDeparture,
   recusalFields,
 } from './room.actions.ts'
 import {findDisplayedItem, roomPage} from './room.page.ts'

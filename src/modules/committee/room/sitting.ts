@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {qualifiesForReducedQuorum, meetingSubject} from '../meeting/meeting.ts'
+import {meetingSubject, qualifiesForReducedQuorum} from '../meeting/meeting.ts'
 import {calculateQuorum} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, RecusalTable} from '../tables.ts'
@@ -18,8 +18,9 @@ export const isStillPresent = ({leftAt}: Pick<AttendanceTable, 'leftAt'>): boole
 export const listAbsentSeats = ({seats, stays}: RoomAttendance): Seat[] =>
   seats.filter(({id}) => !stays.some((stay) => stay.memberId === id && isStillPresent(stay)))
 
-export const hasReducedQuorum = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>): boolean =>
-  qualifiesForReducedQuorum(row, committeeRequirementsOn(row.committeeKind, row.heldOn))
+export const hasReducedQuorum = (
+  row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>,
+): boolean => qualifiesForReducedQuorum(row, committeeRequirementsOn(row.committeeKind, row.heldOn))
 
 /** Returns the attendance at a given moment. People who left later count as present. */
 export const attendanceAt = <R extends RoomAttendance>(room: R, at: string): R => ({
@@ -97,7 +98,11 @@ export function attendanceDuringItem<R extends RoomAttendance>(room: R, item: Cl
 }
 
 /** Members who took part in an item until it was closed. */
-export const listClosedItemParticipants = (room: RoomAttendance, item: ClosedItem, recusals: readonly RecusalTable[]): Seat[] =>
+export const listClosedItemParticipants = (
+  room: RoomAttendance,
+  item: ClosedItem,
+  recusals: readonly RecusalTable[],
+): Seat[] =>
   item.closedAt === null
     ? []
     : listParticipants(
@@ -106,7 +111,9 @@ export const listClosedItemParticipants = (room: RoomAttendance, item: ClosedIte
       )
 
 /** The items that the meeting took up, in the order in which it took them. */
-export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(items: readonly Item[]) {
+export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(
+  items: readonly Item[],
+) {
   const place = ({orderTaken}: Item) => orderTaken ?? Number.MAX_SAFE_INTEGER
   return items
     .filter(({openedAt}) => openedAt !== null)
@@ -114,7 +121,10 @@ export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' 
 }
 
 /** The chair, else the vice-chair, else the member chosen by the others (s.81). Null if they still have to choose. */
-export function findPresider(participants: readonly Seat[], {presiderId}: Pick<MeetingTable, 'presiderId'>): Seat | null {
+export function findPresider(
+  participants: readonly Seat[],
+  {presiderId}: Pick<MeetingTable, 'presiderId'>,
+): Seat | null {
   const of = (capacity: string) => participants.find((seat) => seat.capacity === capacity)
   return of('chair') ?? of('vice-chair') ?? participants.find(({id}) => id === presiderId) ?? null
 }
@@ -125,8 +135,11 @@ type PresiderChoice = Pick<MeetingTable, 'presiderId'>
  * Finds who presides over an open item. A member chosen for this item alone takes precedence over the member chosen for
  * the meeting.
  */
-export const findOpenItemPresider = (participants: readonly Seat[], item: PresiderChoice | null, meeting: PresiderChoice): Seat | null =>
-  (item && findPresider(participants, item)) ?? findPresider(participants, meeting)
+export const findOpenItemPresider = (
+  participants: readonly Seat[],
+  item: PresiderChoice | null,
+  meeting: PresiderChoice,
+): Seat | null => (item && findPresider(participants, item)) ?? findPresider(participants, meeting)
 
 type MeetingProceedings = RoomAttendance & {
   row: Pick<MeetingTable, 'presiderId' | 'openedAt' | 'endedAt'>
@@ -147,7 +160,11 @@ export function openingPresider(meeting: MeetingProceedings): Seat | null {
 }
 
 /** Finds who presided over an item that the meeting considered, among the item's `participants`. */
-export function findPastItemPresider(participants: readonly Seat[], item: AgendaItemTable, row: MeetingProceedings['row']): Seat | null {
+export function findPastItemPresider(
+  participants: readonly Seat[],
+  item: AgendaItemTable,
+  row: MeetingProceedings['row'],
+): Seat | null {
   if (item.absentees) return findPresider(participants, item)
   const isCutOff = item.closedAt === null || item.closedAt === row.endedAt
   return isCutOff || (!item.presiderId && item.state === 'decided')
@@ -159,7 +176,11 @@ export function findPastItemPresider(participants: readonly Seat[], item: Agenda
  * Whether an item is deferred when its meeting ends. A waiting announcement is not, because it lapses. Nor is a waiting
  * confirmation of minutes, because it goes on the next agenda anyway.
  */
-export const isDeferredAtMeetingEnd = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
+export const isDeferredAtMeetingEnd = ({
+  state,
+  part,
+  sourceSubject,
+}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
   state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)
 
 /**

@@ -8,7 +8,12 @@ import {committeePath, committeesPath} from '../committee/committee.ts'
 import {countsAsMember} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
 import type {CommitteeYearData} from './statistics.store.ts'
-import {type MemberAttendanceTotals, classifyTaskTimeliness, statisticsPath, taskTimelinessStatuses} from './statistics.ts'
+import {
+  classifyTaskTimeliness,
+  type MemberAttendanceTotals,
+  statisticsPath,
+  taskTimelinessStatuses,
+} from './statistics.ts'
 
 export type CommitteeStatisticsData = {
   committee: CommitteeTable
@@ -25,7 +30,12 @@ type Cell = {text: string; number: boolean; value: number | null; column: string
 type Table = {title: string; head: {text: string; number: boolean}[]; rows: Cell[][]}
 
 /** Builds one table of the statistics. `columns` holds message keys, and the first column labels each row. */
-function buildTable(title: string, columns: readonly string[], rows: readonly (string | number)[][], t: Translate): Table {
+function buildTable(
+  title: string,
+  columns: readonly string[],
+  rows: readonly (string | number)[][],
+  t: Translate,
+): Table {
   const names = columns.map((column) => t(`committeeStatistics.${column}`))
   const isNumber = (at: number) => rows.some((row) => typeof row[at] === 'number')
   return {
@@ -44,7 +54,10 @@ function buildTable(title: string, columns: readonly string[], rows: readonly (s
 
 const percentage = (part: number, whole: number): number => (whole === 0 ? 0 : Math.round((part * 100) / whole))
 
-function buildTables({read, year, attendance}: CommitteeStatisticsData, {today, t}: Pick<PageReader, 'today' | 't'>): Table[] {
+function buildTables(
+  {read, year, attendance}: CommitteeStatisticsData,
+  {today, t}: Pick<PageReader, 'today' | 't'>,
+): Table[] {
   const {meetings, items, resolutions, tasks} = read
   const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
   const count = <T>(rows: readonly T[], is: (row: T) => boolean) => rows.filter(is).length

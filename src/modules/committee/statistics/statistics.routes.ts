@@ -4,13 +4,13 @@ import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {findUnrecordedPeriod} from '#services/settings'
 import {buddhistOffset, dayFromParts} from '#thai'
-import {type Ctx, type Routes, getPageReader, translatorFor} from '#web'
+import {type Ctx, getPageReader, type Routes, translatorFor} from '#web'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
-import {resolveSeatHolders, listCommitteeSeats} from '../committee/member.store.ts'
+import {listCommitteeSeats, resolveSeatHolders} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type CommitteeStatisticsData, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
-import {meetingRecordSource, loadCommitteeYear, yearsOfMeetings} from './statistics.store.ts'
+import {loadCommitteeYear, meetingRecordSource, yearsOfMeetings} from './statistics.store.ts'
 import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
 const statisticsRoute = statisticsPath(':id')
@@ -58,7 +58,11 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
     const seat = people.find(({id}) => id === seatId)
     return seat?.name ?? seat?.post ?? ''
   }
-  const period = {from: dayFromParts(year - buddhistOffset, 1, 1), until: dayFromParts(year - buddhistOffset, 12, 31), today}
+  const period = {
+    from: dayFromParts(year - buddhistOffset, 1, 1),
+    until: dayFromParts(year - buddhistOffset, 12, 31),
+    today,
+  }
   const unrecorded = (await findUnrecordedPeriod(deps.db, meetingRecordSource, period, t))?.text ?? null
   return {
     committee,

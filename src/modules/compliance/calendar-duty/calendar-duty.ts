@@ -1,7 +1,7 @@
 // Calendar duties: obligations that recur in fixed periods. Every period is checked, even if no one has created a
 // record for it.
 import type {Action, Deps, Permissions, Reader} from '#core'
-import type {Bilingual, Facts, ResolvingFormContext, ResolvingForm, Subject} from '#core/rules'
+import type {Bilingual, Facts, ResolvingForm, ResolvingFormContext, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
@@ -80,7 +80,8 @@ export function dutyPeriodOnDate({months: length}: Pick<CalendarDuty, 'months'>,
 export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
   startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)
 
-export const dutyPeriodFromId = (duty: CalendarDuty, id: string) => dutyPeriodOnDate(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
+export const dutyPeriodFromId = (duty: CalendarDuty, id: string) =>
+  dutyPeriodOnDate(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
 
 export function dutyRowDate(row: DutyRow): Day | null {
   if (!('day' in row)) return fiscalYearStart(row.fiscalYear)

@@ -6,7 +6,14 @@ import {loadCheckState} from '../check.store.ts'
 import {loadRuleDeadlines} from '../number-in-force.ts'
 import {loadRecordsBeginDates} from '../records-begin.ts'
 import {selectDutyOwners} from './calendar-duty.store.ts'
-import {type CalendarDuty, type DutyPeriod, dutyRowDate, isRowInPeriod, dutyPeriodId, dutyPeriodOnDate} from './calendar-duty.ts'
+import {
+  type CalendarDuty,
+  type DutyPeriod,
+  dutyPeriodId,
+  dutyPeriodOnDate,
+  dutyRowDate,
+  isRowInPeriod,
+} from './calendar-duty.ts'
 
 /**
  * How many months in advance a period is checked, for duties that are due before their period begins, such as the audit
@@ -30,7 +37,11 @@ export const dutyPeriodName = ({months, fiscalYear, number, startsOn}: DutyPerio
 function* periodsBetween(duty: CalendarDuty, days: Day[]) {
   const [first = '', ...later] = days.toSorted()
   const last = later.at(-1) ?? first
-  for (let each = dutyPeriodOnDate(duty, first); each.startsOn <= last; each = dutyPeriodOnDate(duty, addDays(each.endsOn, 1)))
+  for (
+    let each = dutyPeriodOnDate(duty, first);
+    each.startsOn <= last;
+    each = dutyPeriodOnDate(duty, addDays(each.endsOn, 1))
+  )
     yield each
 }
 

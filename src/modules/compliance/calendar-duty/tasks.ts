@@ -5,7 +5,7 @@ import {loadFollowUpMarks} from '../follow-up/follow-up.store.ts'
 import {isPastBreach} from '../result.ts'
 import {listPermittedDuties} from '../rule-subject.ts'
 import {listOpenDutyPeriods} from './calendar-duty.store.ts'
-import {isRowInPeriod, dutyPeriodOnDate, dutyPeriodFromId} from './calendar-duty.ts'
+import {dutyPeriodFromId, dutyPeriodOnDate, isRowInPeriod} from './calendar-duty.ts'
 import {dutyLeadDays, dutyPeriodName} from './periods.ts'
 
 /**
@@ -20,9 +20,9 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
   if (own.length === 0) return []
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
-  const results = (await listOpenDutyPeriods(db, subjects, rules, addYears(today, -1), addDays(today, dutyLeadDays()))).filter(
-    (result) => !isPastBreach(result),
-  )
+  const results = (
+    await listOpenDutyPeriods(db, subjects, rules, addYears(today, -1), addDays(today, dutyLeadDays()))
+  ).filter((result) => !isPastBreach(result))
   const marks = await loadFollowUpMarks(
     db,
     results.filter(({outcome}) => outcome === 'breached'),
@@ -43,10 +43,18 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
     }
     if (!duty)
       return yearsWork
-        ? [{label: {key: work.task}, about: dutyPeriodName(dutyPeriodOnDate({}, dueOn)), href: yearsWork.href(id), ...due}]
+        ? [
+            {
+              label: {key: work.task},
+              about: dutyPeriodName(dutyPeriodOnDate({}, dueOn)),
+              href: yearsWork.href(id),
+              ...due,
+            },
+          ]
         : []
     const period = dutyPeriodFromId(duty, id)
-    const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isRowInPeriod(period, each))
+    const row =
+      duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isRowInPeriod(period, each))
     const href = row ? duty.recordHref?.(row.id) : duty.href(period)
     return href ? [{label: {key: duty.task}, about: dutyPeriodName(period), href, ...due}] : []
   })

@@ -13,9 +13,24 @@ import {listRuleSubjects} from '../rule-subject.ts'
 import {draftRuleChange} from './change.actions.ts'
 import {addRuleFields, importRuleFields} from './change.fields.ts'
 import {ruleChangesCrumbs} from './change.page.ts'
-import {loadCopiedDraftValues, findRuleKeeperRole, loadRuleEditCheck, requireRuleEditor, captureSubmittedForm, toBilingualRuleWording} from './keeping.ts'
-import {dateFacts, listTestableFacts, subjectSupportsPattern, buildRuleFromPattern, isDatePattern, rulePatterns, listRuleRestrictions} from './patterns.ts'
+import {
+  buildRuleFromPattern,
+  dateFacts,
+  isDatePattern,
+  listRuleRestrictions,
+  listTestableFacts,
+  rulePatterns,
+  subjectSupportsPattern,
+} from './patterns.ts'
 import {findFailingCases, parseUploadedRule} from './rule-files.ts'
+import {
+  captureSubmittedForm,
+  findRuleKeeperRole,
+  loadCopiedDraftValues,
+  loadRuleEditCheck,
+  requireRuleEditor,
+  toBilingualRuleWording,
+} from './rule-ownership.ts'
 
 const newPath = compliancePaths.change('new')
 
@@ -53,7 +68,10 @@ function buildRuleFiles({subject, pattern}: ChosenPattern, input: NewRuleInput, 
   return {file, cases}
 }
 
-function validateNewRule({severity, clause, scans, fact, since, limit = 0}: Partial<NewRuleInput>, {subject}: ChosenPattern) {
+function validateNewRule(
+  {severity, clause, scans, fact, since, limit = 0}: Partial<NewRuleInput>,
+  {subject}: ChosenPattern,
+) {
   const wrong = (name: string, key: string) => problemAt(name, `ruleChange.problem.${key}`)
   return [
     fact && fact === since ? wrong('since', 'sameFact') : [],
@@ -104,7 +122,9 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
       const shipped = shippedCatalogue(deps)
       const failed = await findFailingCases(shipped, readOneRule(shipped, file.id, file, cases), translatorFor(ctx))
       const fieldOf = (at: number) =>
-        input.examples[at] ? `${input.examples[at].key}-${isDatePattern(chosen.pattern) ? 'laterDay' : 'value'}` : 'limit'
+        input.examples[at]
+          ? `${input.examples[at].key}-${isDatePattern(chosen.pattern) ? 'laterDay' : 'value'}`
+          : 'limit'
       if (failed.length > 0) throw invalid(failed.map(({at, message}) => ({field: fieldOf(at), message})))
       return draftRuleChange(tx, deps, {
         ...chosen,

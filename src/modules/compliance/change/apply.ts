@@ -3,19 +3,19 @@
 import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type RuleVersion} from '#core/rules'
 import {
   type Catalogue,
+  computeJsonFingerprint,
   conditionsFingerprint,
   equivalentEditions,
   evaluateByClosures,
-  computeJsonFingerprint,
   isPracticeDeparture,
   listRulePeriods,
   readOneRule,
   upgradeRuleFile,
 } from '#core/rules/engine'
-import {pluckIds, invalidField, type Problem, Refusal} from '#lib'
+import {invalidField, type Problem, pluckIds, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
-import {snapshotFacts} from '../again-on.ts'
-import {type RuleEdit, parseRuleEdit, withoutRevokedChanges} from './change.ts'
+import {snapshotFacts} from '../recheck-date.ts'
+import {parseRuleEdit, type RuleEdit, withoutRevokedChanges} from './change.ts'
 import type {AppliedRuleChange} from './office-law.ts'
 
 export type OfficeCatalogue = Catalogue & {
@@ -46,7 +46,11 @@ export function hasShippedRuleChanged(shipped: Rule | undefined, change: Applied
  * Applies the approved changes to the shipped rules. A change that no longer applies, as after an upgrade, is skipped
  * and listed in `broken`.
  */
-export function applyRuleChanges(shipped: Catalogue, approved: readonly AppliedRuleChange[], today: Day): OfficeCatalogue {
+export function applyRuleChanges(
+  shipped: Catalogue,
+  approved: readonly AppliedRuleChange[],
+  today: Day,
+): OfficeCatalogue {
   const rules = new Map(shipped.rules)
   const broken = new Map<string, readonly Problem[]>()
   for (const change of withoutRevokedChanges(approved)) {
@@ -125,7 +129,8 @@ function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: Appl
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
     return withUpdatedCases(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
   }
-  const file = edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : withEndDate(rule.file, fromDay)
+  const file =
+    edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : withEndDate(rule.file, fromDay)
   return withUpdatedCases(readOneRule(shipped, ruleId, file, rule.cases))
 }
 
@@ -202,7 +207,12 @@ function withUpdatedCases(rule: Rule): Rule {
     const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
     if (!snapshot) return one
     const found = evaluateByClosures(rule, periods, snapshot)
-    const actual = {expect: found.outcome, dueOn: found.dueOn, nextOn: found.nextOn, missed: isPracticeDeparture(rule, found)}
+    const actual = {
+      expect: found.outcome,
+      dueOn: found.dueOn,
+      nextOn: found.nextOn,
+      missed: isPracticeDeparture(rule, found),
+    }
     const holds = Object.entries(actual).every(([name, value]) => [undefined, value].includes(Reflect.get(one, name)))
     return holds ? one : {...one, ...actual, name: one.name.replace(changedOutcomeSuffix, '') + changedOutcomeSuffix}
   })

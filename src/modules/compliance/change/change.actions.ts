@@ -1,7 +1,13 @@
-import {type Deps, anonymousActor, type Role, type Tx, translator} from '#core'
-import {conflict, pluckIds, invalid, invalidField} from '#lib'
+import {anonymousActor, type Deps, type Role, type Tx, translator} from '#core'
+import {conflict, invalid, invalidField, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawRequest} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  listRecordDecisions,
+  submitForApproval,
+  withdrawRequest,
+} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {scanKinds} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
@@ -9,13 +15,22 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {depsForChangeImpact, shippedCatalogue} from '../catalogue.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
-import {isSecretResult, findOfficialOfResult} from '../follow-up/record.store.ts'
+import {findOfficialOfResult, isSecretResult} from '../follow-up/record.store.ts'
 import {unitNames} from '../result-list.store.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {applyRuleChanges, shippedFingerprint} from './apply.ts'
 import {changesOfRule, deleteChangeImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
-import {ruleChangeMatter, type RuleEdit, impactJob, isRuleChangeOpen, type BreachRemovedByChange, isRetroactiveChange, parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {
+  type BreachRemovedByChange,
+  impactJob,
+  isRetroactiveChange,
+  isRuleChangeOpen,
+  parseChangeSummary,
+  type RuleEdit,
+  ruleChangeMatter,
+  withoutRevokedChanges,
+} from './change.ts'
 import {recalculateChangeImpact} from './impact.actions.ts'
 import {summariseRuleChange} from './summary.ts'
 import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
@@ -90,7 +105,11 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
   const {impactOn, removed} = await recalculateChangeImpact(tx, deps, change)
   const removes = JSON.stringify(await labelRemovedBreaches(tx, deps, change, removed))
   const subjects = listRuleSubjects(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
-  const counts = await impactCounts(tx.db, visibleResults(tx.db, depsForChangeImpact(deps, change), tx.ability, subjects), id)
+  const counts = await impactCounts(
+    tx.db,
+    visibleResults(tx.db, depsForChangeImpact(deps, change), tx.ability, subjects),
+    id,
+  )
   const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
   await ruleChanges.change(tx, change, {state: 'proposed', impactOn, impactCount, removes}, 'proposed')
   return submitForApproval(tx, deps, {matter: ruleChangeMatter, subjectId: id, ...input})
@@ -101,7 +120,12 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
  * and the governor may see it. Others handle the document too, so a record about a person also requires that the Chief
  * of the Provincial Office may see it. The unit is given unless the result is secret.
  */
-async function labelRemovedBreaches(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<BreachRemovedByChange[]> {
+async function labelRemovedBreaches(
+  tx: Tx,
+  deps: Deps,
+  change: RuleChangeTable,
+  rows: RuleImpactTable[],
+): Promise<BreachRemovedByChange[]> {
   const {db} = tx
   const signers = await Array.fromAsync(['governor', 'head-of-office'] as const, (role) => {
     const grant = {id: role, role, scopeKind: 'unit', scopeId: change.unitId, from: tx.today, to: null}
@@ -134,7 +158,12 @@ const alertValues = (change: RuleChangeTable) => ({
   from: change.fromDay,
 })
 
-export async function applyRuleChangeDecision(tx: Tx, id: string, {state, on}: ApprovalResult, deps: Deps): Promise<void> {
+export async function applyRuleChangeDecision(
+  tx: Tx,
+  id: string,
+  {state, on}: ApprovalResult,
+  deps: Deps,
+): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   if (state !== 'approved') return ruleChanges.change(tx, change, {state: 'draft'}, 'returned')
   const {removed} = await recalculateChangeImpact(tx, deps, change)

@@ -1,10 +1,10 @@
-import {ruleAuthorities, type Rule, type Subject, ruleSeverities} from '#core/rules'
+import {type Rule, ruleAuthorities, ruleSeverities, type Subject} from '#core/rules'
 import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
 import {isSwitchParameter} from '../office-parameter.actions.ts'
-import {dateFacts, listTestableFacts, isDatePattern, type RulePattern, listRuleRestrictions} from './patterns.ts'
+import {dateFacts, isDatePattern, listRuleRestrictions, listTestableFacts, type RulePattern} from './patterns.ts'
 
 const optional = {optional: true} as const
 
@@ -89,7 +89,9 @@ export const parameterValueRows = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     nameOf: (_, key) => `number-${key}`,
-    fieldsOf: (key) => ({value: numberField(allowedParameterRange(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`})}),
+    fieldsOf: (key) => ({
+      value: numberField(allowedParameterRange(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`}),
+    }),
   })
 
 export const changeParametersFields = {
@@ -103,9 +105,16 @@ export const changeParametersFields = {
   ...wording,
 }
 
-export const endRuleFields = {fromDay: field.date({label: 'ruleChange.field.endsFrom'}), reason: changeReasonField, scans: optionalScans}
+export const endRuleFields = {
+  fromDay: field.date({label: 'ruleChange.field.endsFrom'}),
+  reason: changeReasonField,
+  scans: optionalScans,
+}
 
-export const importRuleFields = {files: field.files({accept: '.json', optional: false, help: true}), reason: changeReasonField}
+export const importRuleFields = {
+  files: field.files({accept: '.json', optional: false, help: true}),
+  reason: changeReasonField,
+}
 
 const anyNumber = {min: 0, max: 1_000_000_000, isWhole: false}
 const limits = {

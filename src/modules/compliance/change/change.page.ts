@@ -1,21 +1,21 @@
 import {can, type Deps, type Translate} from '#core'
 import {outcomeName} from '#core/rules/engine'
 import {readJson} from '#lib'
-import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
+import {decisionPath, findVisibleDecision, listRecordDecisions} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, pageHead, buildPager, readPageOffset, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, pageHead, readPageOffset, translatorFor, withQuery} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue, depsForChangeImpact} from '../catalogue.ts'
 import {loadOfficeParameters} from '../office-parameter.store.ts'
-import {buildResultViewContext, resultRecordHref, canSeeRuleValues} from '../reading.ts'
 import {resultsPageSize} from '../result-list.ts'
+import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
 import {isMissedCase} from '../rule.page.ts'
 import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {changesOfRule, impactCounts, impactRows} from './change.store.ts'
-import {parseRuleEdit, isRuleChangeOpen, parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {isRuleChangeOpen, parseChangeSummary, parseRuleEdit, withoutRevokedChanges} from './change.ts'
 import {formatRuleProblem} from './rule-files.ts'
 import type {RuleChangeTable} from './tables.ts'
 
@@ -32,7 +32,9 @@ const tones = {
 
 export function ruleChangeBadge(deps: Deps, {id, state, kind}: RuleChangeTable, t: Translate) {
   const isRevoked =
-    state === 'approved' && kind !== 'revoke' && !withoutRevokedChanges(deps.officeLaw.changes).some((each) => each.id === id)
+    state === 'approved' &&
+    kind !== 'revoke' &&
+    !withoutRevokedChanges(deps.officeLaw.changes).some((each) => each.id === id)
   const name = currentRuleCatalogue(deps).broken.has(id) ? 'broken' : isRevoked ? 'revoked' : state
   return {tone: tones[name], label: t(`ruleChange.state.${name}`)}
 }
@@ -48,10 +50,12 @@ async function loadImpactPage(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: Rule
   return {
     on: impactOn,
     counts: (await impactCounts(deps.db, visible, id)).map((row) => ({...row, count: Number(row.count)})),
-    items: rows.slice(0, resultsPageSize).map(({label, outcomeBefore, outcomeAfter, dueBefore, dueAfter, ...record}) => ({
-      ...{label, outcomeBefore, outcomeAfter, href: resultRecordHref(reading, record)},
-      ...(canSeeRuleValues(reading, rule, record) ? {dueBefore, dueAfter} : {dueBefore: null, dueAfter: null}),
-    })),
+    items: rows
+      .slice(0, resultsPageSize)
+      .map(({label, outcomeBefore, outcomeAfter, dueBefore, dueAfter, ...record}) => ({
+        ...{label, outcomeBefore, outcomeAfter, href: resultRecordHref(reading, record)},
+        ...(canSeeRuleValues(reading, rule, record) ? {dueBefore, dueAfter} : {dueBefore: null, dueAfter: null}),
+      })),
     pager: buildPager(
       from > 0 ? compliancePaths.change(id) : null,
       rows.length > resultsPageSize ? withQuery(compliancePaths.change(id), {from: from + resultsPageSize}) : null,
@@ -62,7 +66,10 @@ async function loadImpactPage(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: Rule
 async function buildChangeWarnings(deps: Deps, change: RuleChangeTable, t: Translate) {
   const broken = currentRuleCatalogue(deps).broken.get(change.id)
   if (broken)
-    return {title: t('ruleChange.brokenWhy'), items: broken.map((each) => ({text: formatRuleProblem(each, t), href: null}))}
+    return {
+      title: t('ruleChange.brokenWhy'),
+      items: broken.map((each) => ({text: formatRuleProblem(each, t), href: null})),
+    }
   const edit = parseRuleEdit(change)
   if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return null
   const isFixed = (name: string) => [edit.numbers?.[name] ?? []].flat().length > 0

@@ -2,11 +2,11 @@ import {translator} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  documentCell,
-  type DocumentBlock,
-  labelledBlocks,
   createNameFreezer,
+  type DocumentBlock,
+  documentCell,
   dutyReliefStake,
+  labelledBlocks,
   requestDocumentName,
   textBlock,
 } from '#services/approvals'
@@ -16,7 +16,7 @@ import {compliancePaths} from '../addresses.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
 import {applyRuleChangeDecision, proposeRuleChange, reopenRuleChange} from './change.actions.ts'
 import {ruleChangeById, ruleChanges} from './change.store.ts'
-import {ruleChangeMatter, type BreachRemovedByChange, parseRemovedBreaches, parseChangeSummary} from './change.ts'
+import {type BreachRemovedByChange, parseChangeSummary, parseRemovedBreaches, ruleChangeMatter} from './change.ts'
 import {calculateCurrentImpact} from './impact.actions.ts'
 
 /**
@@ -27,7 +27,9 @@ const earlierMissedLabel = 'ไม่ได้ตามแนวปฏิบั�
 function removedBlocks(removed: BreachRemovedByChange[], keeper: string, missedLabel: string): DocumentBlock[] {
   if (removed.length === 0) return []
   const outcome = (missed: boolean) => (missed ? missedLabel : translator('th')('statement.column.breached'))
-  const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(documentCell)] : []))
+  const rows = removed.flatMap(({name, missed}) =>
+    name ? [[name.label, name.unit, outcome(missed)].map(documentCell)] : [],
+  )
   const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(documentCell), rows}
   const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นเรื่องลับ`
   return [
@@ -103,7 +105,9 @@ export const ruleChangeApproval: ApprovalKind = {
     const change = await ruleChangeById(db, subjectId)
     if (!change) return []
     const inPaper = new Set(parseRemovedBreaches(change).map(({key}) => key))
-    const now = new Set((await calculateCurrentImpact({...deps, db: db as typeof deps.db}, change)).removed.map(formatResultKey))
+    const now = new Set(
+      (await calculateCurrentImpact({...deps, db: db as typeof deps.db}, change)).removed.map(formatResultKey),
+    )
     const values = {more: now.difference(inPaper).size, fewer: inPaper.difference(now).size}
     return values.more + values.fewer > 0 ? [{key: 'ruleChange.problem.otherBreaches', values}] : []
   },

@@ -7,16 +7,16 @@ import {formGroup, loadById, type Routes} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {addRuleRoutes} from './add.routes.ts'
-import {scheduleImpactJob, draftRuleChange, proposeRuleChange, withdrawRuleChange} from './change.actions.ts'
+import {draftRuleChange, proposeRuleChange, scheduleImpactJob, withdrawRuleChange} from './change.actions.ts'
 import {changeReasonField} from './change.fields.ts'
 import {ruleChangeBadge, ruleChangePage, ruleChangesCrumbs} from './change.page.ts'
 import {ruleChangeApproval} from './change.paper.ts'
 import {changesOfRule, ruleChanges} from './change.store.ts'
-import {ruleChangeMatter, parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {parseChangeSummary, ruleChangeMatter, withoutRevokedChanges} from './change.ts'
 import {editRuleRoutes} from './edit.routes.ts'
-import {captureSubmittedForm} from './keeping.ts'
 import {rulesToReviewList} from './review.ts'
 import {zipOfRules} from './rule-files.ts'
+import {captureSubmittedForm} from './rule-ownership.ts'
 import type {RuleChangeTable} from './tables.ts'
 
 const changeRoute = compliancePaths.change(':id')
@@ -55,7 +55,9 @@ const changeList = (deps: Deps) =>
     perPage: 50,
     add: {path: compliancePaths.change('new'), label: 'ruleChange.form.add.title', allows: canEditChanges},
     place: ({ability, t}) => ({
-      otherAdd: canEditChanges(ability) ? {label: t('ruleChange.form.import.title'), href: compliancePaths.change('import')} : null,
+      otherAdd: canEditChanges(ability)
+        ? {label: t('ruleChange.form.import.title'), href: compliancePaths.change('import')}
+        : null,
     }),
   })
 
@@ -78,7 +80,10 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<RuleChangeTable>(router, deps, {
     messages: 'ruleChange',
     load: loadById(deps, ruleChanges, 'edit'),
-    above: ({id, kind}, t) => [...ruleChangesCrumbs(t), {label: t(`ruleChange.kind.${kind}`), href: compliancePaths.change(id)}],
+    above: ({id, kind}, t) => [
+      ...ruleChangesCrumbs(t),
+      {label: t(`ruleChange.kind.${kind}`), href: compliancePaths.change(id)},
+    ],
   })
   form('impact', {postTo: `${changeRoute}/impact`, run: (tx, {id}) => scheduleImpactJob(tx, id), flash: null})
   form('propose', {

@@ -1,5 +1,5 @@
 import type {Expression, SqlBool} from 'kysely'
-import {cachedQuery, entity, buildNameLookup, type Reader, rowById, visible, type Writer} from '#core'
+import {buildNameLookup, cachedQuery, entity, type Reader, rowById, visible, type Writer} from '#core'
 import {isRequestFor} from '#services/approvals'
 import {compliancePaths} from '../addresses.ts'
 import {parseChangeSummary} from './change.ts'

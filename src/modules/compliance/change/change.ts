@@ -26,12 +26,14 @@ export type RuleEdit =
 export type RuleChangeSummary = Record<Lang, {title: string; lines: string[]}>
 
 export const parseRuleEdit = ({content}: Pick<RuleChangeTable, 'content'>): RuleEdit => readJson<RuleEdit>(content)
-export const parseChangeSummary = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) => readJson<RuleChangeSummary>(summary)[lang]
+export const parseChangeSummary = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) =>
+  readJson<RuleChangeSummary>(summary)[lang]
 
 /** A breach that a rule change removes. `name` is null if the approval document may not identify the record. */
 export type BreachRemovedByChange = {key: string; missed: boolean; name: {label: string; unit: string} | null}
 
-export const parseRemovedBreaches = ({removes}: RuleChangeTable): BreachRemovedByChange[] => readJson<BreachRemovedByChange[]>(removes ?? '[]')
+export const parseRemovedBreaches = ({removes}: RuleChangeTable): BreachRemovedByChange[] =>
+  readJson<BreachRemovedByChange[]>(removes ?? '[]')
 
 /**
  * Whether the change can excuse something done before the given date. An import always can, because it replaces all

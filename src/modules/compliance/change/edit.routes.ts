@@ -7,19 +7,31 @@ import {problemAt} from '#web/fields'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {draftRuleChange} from './change.actions.ts'
-import {confirmRuleFields, endRuleFields, parameterValueRows, changeParametersFields, latestNumericParameters, parameterSourceRows} from './change.fields.ts'
+import {
+  changeParametersFields,
+  confirmRuleFields,
+  endRuleFields,
+  latestNumericParameters,
+  parameterSourceRows,
+  parameterValueRows,
+} from './change.fields.ts'
 import {changesOfRule} from './change.store.ts'
-import {type RuleEdit, isRuleChangeOpen} from './change.ts'
-import {loadCopiedDraftValues, requireRuleEditor, captureSubmittedForm, toBilingualRuleWording} from './keeping.ts'
+import {isRuleChangeOpen, type RuleEdit} from './change.ts'
 import {
   listChangedParameters,
+  loadRuleParameters,
   mergeConfirmedValues,
-  validateParameterChange,
   parameterChangeQuestions,
   parameterValuesOnDate,
-  loadRuleParameters,
   setOfficeDefinedValues,
+  validateParameterChange,
 } from './numbers.ts'
+import {
+  captureSubmittedForm,
+  loadCopiedDraftValues,
+  requireRuleEditor,
+  toBilingualRuleWording,
+} from './rule-ownership.ts'
 
 const ruleRoute = compliancePaths.rule(':authority/:rule')
 
@@ -49,8 +61,12 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     redirect: compliancePaths.change,
     created: true,
   } as const
-  const draft = (tx: Tx, record: EditableRule, edit: RuleEdit, input: {fromDay: Day; reason: string; scans: Upload[]}) =>
-    draftRuleChange(tx, deps, {...record, ...input, ruleId: record.rule.id, edit})
+  const draft = (
+    tx: Tx,
+    record: EditableRule,
+    edit: RuleEdit,
+    input: {fromDay: Day; reason: string; scans: Upload[]},
+  ) => draftRuleChange(tx, deps, {...record, ...input, ruleId: record.rule.id, edit})
   form('confirm', {
     ...drafting,
     path: `${ruleRoute}/confirmation`,
@@ -90,7 +106,10 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     page: ({maySet}, t) => (maySet ? {verb: t('ruleChange.form.numbers.save')} : {}),
     values(record) {
       const {title, remedy} = record.rule
-      const numbers = Object.entries(parameterValuesOnDate(record, record.today)).map(([name, value]) => [`number-${name}`, value])
+      const numbers = Object.entries(parameterValuesOnDate(record, record.today)).map(([name, value]) => [
+        `number-${name}`,
+        value,
+      ])
       return {
         ...Object.fromEntries(numbers),
         title: title.th,

@@ -5,16 +5,24 @@ import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {newId} from '#lib'
-import {snapshotFacts} from '../again-on.ts'
 import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
 import {beginCheck, loadCheckContext, systemCaller} from '../check.ts'
-import {advanceCheckProgress, type CheckContext, type CheckOptions, isolateSecretCounts, loadFactsForCheck, resultsPerTransaction, isCheckAborted} from '../check-steps.ts'
-import {evaluateRecords, quickOutcome} from '../judging.ts'
+import {
+  advanceCheckProgress,
+  type CheckContext,
+  type CheckOptions,
+  isCheckAborted,
+  isolateSecretCounts,
+  loadFactsForCheck,
+  resultsPerTransaction,
+} from '../check-steps.ts'
+import {evaluateRecords, quickOutcome} from '../evaluate-records.ts'
 import {periodsByRule} from '../law.ts'
-import {type RecordToEvaluate, maxLabelLength, occurrenceKey, splitByOccurrence} from '../occurrences.ts'
+import {maxLabelLength, occurrenceKey, type RecordToEvaluate, splitByOccurrence} from '../occurrences.ts'
+import {snapshotFacts} from '../recheck-date.ts'
 import {actionableOutcomes} from '../result.ts'
 import {secretRuleSubjectNames} from '../rule-subject.ts'
-import {listApprovedRuleChanges, ruleChangeById, deleteChangeImpact, ruleChanges} from './change.store.ts'
+import {deleteChangeImpact, listApprovedRuleChanges, ruleChangeById, ruleChanges} from './change.store.ts'
 import {withTrialRuleChange} from './office-law.ts'
 import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 
@@ -46,7 +54,9 @@ export async function recalculateChangeImpact({db}: Tx, deps: Deps, change: Rule
 
 export async function calculateCurrentImpact(deps: Deps, change: RuleChangeTable) {
   const now = {...deps, officeLaw: {changes: await listApprovedRuleChanges(deps.db), today: deps.clock.today()}}
-  const rows = (await Array.fromAsync(streamImpactRows(await loadCheckContext(now, await systemCaller(deps)), change))).flat()
+  const rows = (
+    await Array.fromAsync(streamImpactRows(await loadCheckContext(now, await systemCaller(deps)), change))
+  ).flat()
   const secret = secretRuleSubjectNames(deps.modules)
   const removed = rows.filter(
     ({subject, outcomeBefore: before, outcomeAfter: after}) =>
@@ -62,10 +72,17 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
   const before = {...check, asOf: trial.officeLaw.today}
   const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
   for (const ruleSubject of check.subjects) {
-    if (![before, after].some((law) => listRulesOfSubject(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
+    if (
+      ![before, after].some((law) =>
+        listRulesOfSubject(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId),
+      )
+    )
       continue
     for (let last: string | null = null; !isCheckAborted(check); ) {
-      const records: RuleRecord[] = await loadFactsForCheck(check, deps, ruleSubject, {after: last, limit: resultsPerTransaction})
+      const records: RuleRecord[] = await loadFactsForCheck(check, deps, ruleSubject, {
+        after: last,
+        limit: resultsPerTransaction,
+      })
       const rows = (await findResultDifferences([before, after], ruleSubject, change.ruleId, records)).map((row) => ({
         id: newId(),
         changeId: change.id,
@@ -83,7 +100,12 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
  * Compares the results before and after a rule change, and returns one difference for each affected record. An
  * occurrence that is met or not applicable both before and after is ignored.
  */
-async function findResultDifferences(laws: [CheckContext, CheckContext], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
+async function findResultDifferences(
+  laws: [CheckContext, CheckContext],
+  ruleSubject: RuleSubject,
+  ruleId: string,
+  records: RuleRecord[],
+) {
   const [{asOf, calendar}] = laws
   const rules = laws.map(({catalogue}) => catalogue.rules.get(ruleId))
   const eitherRule = rules[0] ?? rules[1]

@@ -7,12 +7,12 @@ import {validateSettingPeriod} from '#services/settings'
 import {arabicDigits, type Day} from '#thai'
 import type {Ctx, Input} from '#web'
 import {problemAt} from '#web/fields'
-import {unusualValueQuestions, setOfficeParameter} from '../office-parameter.actions.ts'
+import {setOfficeParameter, unusualValueQuestions} from '../office-parameter.actions.ts'
 import {listParameterHistory} from '../office-parameter.store.ts'
-import {isSettingFixedOn, resolveParameterPeriods, findOfficeValueOn, findRuleSetting} from '../office-parameter.ts'
+import {findOfficeValueOn, findRuleSetting, isSettingFixedOn, resolveParameterPeriods} from '../office-parameter.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
-import {type confirmRuleFields, type changeParametersFields, latestNumericParameters} from './change.fields.ts'
-import {toBilingualRuleWording} from './keeping.ts'
+import {type changeParametersFields, type confirmRuleFields, latestNumericParameters} from './change.fields.ts'
+import {toBilingualRuleWording} from './rule-ownership.ts'
 
 type ParametersInput = Input<typeof changeParametersFields>
 type RuleParameterContext = Awaited<ReturnType<typeof loadRuleParameters>>
@@ -36,7 +36,10 @@ export const parameterValuesOnDate = ({rule, rows}: RuleParameterContext, day: D
  * Returns the parameters that the user changed. The form is prefilled with office-defined values, and one that is left
  * untouched beside an edited one must not be recorded as law.
  */
-export function listChangedParameters(record: RuleParameterContext, {numbers = [], source, fromDay = record.today}: Partial<ParametersInput>) {
+export function listChangedParameters(
+  record: RuleParameterContext,
+  {numbers = [], source, fromDay = record.today}: Partial<ParametersInput>,
+) {
   const shown = parameterValuesOnDate(record, record.today)
   const old = source === 'office' ? parameterValuesOnDate(record, fromDay) : latestNumericParameters(record.rule)
   const touched = numbers.filter(({key, value}) => value !== shown[key])
@@ -83,14 +86,26 @@ export function parameterChangeQuestions(record: RuleParameterContext, input: Pa
  * the form was opened, and detects concurrent edits.
  * @throws Refusal conflict
  */
-export async function setOfficeDefinedValues(tx: Tx, record: RuleParameterContext, input: ParametersInput, seen: number): Promise<void> {
+export async function setOfficeDefinedValues(
+  tx: Tx,
+  record: RuleParameterContext,
+  input: ParametersInput,
+  seen: number,
+): Promise<void> {
   const {rule, ruleSubject, rows} = record
   const {fromDay: from, to, reason} = input
   if (seen !== rows.length) throw conflict('refusal.changed', {theirs: {...rows.at(-1), version: rows.length}})
   for (const {key, value} of listChangedParameters(record, input)) {
     const setting = findRuleSetting(rule, key, from)!
     const version = rows.findLast(({name}) => name === key)?.version ?? 0
-    await setOfficeParameter(tx, ruleSubject, setting, {value, shipped: value === setting.shipped, from, to, reason, version})
+    await setOfficeParameter(tx, ruleSubject, setting, {
+      value,
+      shipped: value === setting.shipped,
+      from,
+      to,
+      reason,
+      version,
+    })
   }
 }
 

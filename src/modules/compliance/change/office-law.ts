@@ -2,10 +2,13 @@
 // for them.
 import type {Deps, Listener, Module} from '#core'
 import type {Day} from '#thai'
-import {listApprovedRuleChanges, approvedRuleChangeIds} from './change.store.ts'
+import {approvedRuleChangeIds, listApprovedRuleChanges} from './change.store.ts'
 import type {RuleChangeTable} from './tables.ts'
 
-export type AppliedRuleChange = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'> &
+export type AppliedRuleChange = Pick<
+  RuleChangeTable,
+  'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'
+> &
   Partial<Pick<RuleChangeTable, 'approvedOn' | 'recordedAt'>>
 
 /**
@@ -27,7 +30,8 @@ export async function refreshOfficeLaw({
   clock,
   officeLaw,
 }: Pick<Deps, 'db' | 'clock' | 'officeLaw'>): Promise<void> {
-  if (joinIds(await approvedRuleChangeIds(db, {})) !== joinIds(officeLaw.changes)) officeLaw.changes = await listApprovedRuleChanges(db)
+  if (joinIds(await approvedRuleChangeIds(db, {})) !== joinIds(officeLaw.changes))
+    officeLaw.changes = await listApprovedRuleChanges(db)
   officeLaw.today = clock.today()
   officeLaw.isStale = false
 }

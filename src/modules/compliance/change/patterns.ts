@@ -1,5 +1,13 @@
 // The kinds of rule that an office can add by form, each written out as a rule file with its cases.
-import {type Bilingual, type Fact, formatFactValue, type RuleCase, type RuleFile, type Subject, listAllowedFactValues} from '#core/rules'
+import {
+  type Bilingual,
+  type Fact,
+  formatFactValue,
+  listAllowedFactValues,
+  type RuleCase,
+  type RuleFile,
+  type Subject,
+} from '#core/rules'
 import {addDays, addMonths, type Day} from '#thai'
 
 export const rulePatterns = ['within', 'at-most', 'at-least', 'every'] as const

@@ -1,6 +1,6 @@
 // The sections of the rule library that show which rules the office should review, and what the office has changed.
 import {can, canSome, type Deps} from '#core'
-import {ruleAuthorities, type Rule} from '#core/rules'
+import {type Rule, ruleAuthorities} from '#core/rules'
 import {plainList} from '#services/lists'
 import {addDays} from '#thai'
 import {type Ctx, callout, type PageReader, translatorFor} from '#web'
@@ -12,7 +12,7 @@ import {latestNumericParameters} from './change.fields.ts'
 import {ruleChangeBadge} from './change.page.ts'
 import {changesOfRule} from './change.store.ts'
 import {parseChangeSummary, withoutRevokedChanges} from './change.ts'
-import {loadRuleEditCheck} from './keeping.ts'
+import {loadRuleEditCheck} from './rule-ownership.ts'
 
 const noticeDays = 30
 
@@ -127,7 +127,10 @@ export async function buildRuleChangesSection(ctx: Ctx, deps: Deps, rule: Rule) 
   return {
     confirm: canEdit ? form('confirm', 'confirmation') : null,
     menu: canEdit
-      ? [...(Object.keys(latestNumericParameters(rule)).length > 0 ? [form('numbers', 'numbers')] : []), form('end', 'end')]
+      ? [
+          ...(Object.keys(latestNumericParameters(rule)).length > 0 ? [form('numbers', 'numbers')] : []),
+          form('end', 'end'),
+        ]
       : [],
     warning: hasShippedChanged(deps, rule.id) ? warning : null,
     changes: (await changesOfRule(deps.db, rule.id)).toReversed().flatMap((change) => {

@@ -7,7 +7,7 @@ import {invalid, invalidField, type Problem} from '#lib'
 import type {Upload} from '#web'
 import {problemAt} from '#web/fields'
 import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
-import {isInRange, latestNumericParameters, allowedParameterRange} from './change.fields.ts'
+import {allowedParameterRange, isInRange, latestNumericParameters} from './change.fields.ts'
 import {patternParameters} from './patterns.ts'
 
 export function zipOfRules(rules: readonly Rule[]) {
@@ -70,7 +70,8 @@ function validateParameters(shipped: Catalogue, {id, file}: Rule): Problem[] {
     Object.entries(parameters).flatMap(([name, value]) => {
       const place = `versions[${at}].parameters.${name}`
       if (!labelled.includes(name)) return problemAt(place, 'ruleChange.problem.parameter')
-      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), allowedParameterRange(name, former)))) return []
+      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), allowedParameterRange(name, former))))
+        return []
       const range = old[name] === undefined ? null : allowedParameterRange(name, old[name])
       return range && !isInRange(Number(value), range)
         ? problemAt(place, 'ruleChange.problem.range', {min: range.min, max: range.max})

@@ -4,7 +4,7 @@ import {formatFactValue, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
 import {describeRuleVersion, parameterLabel, ruleSentence} from '../text.ts'
 import {latestNumericParameters} from './change.fields.ts'
-import {type RuleEdit, type RuleChangeSummary, parseChangeSummary} from './change.ts'
+import {parseChangeSummary, type RuleChangeSummary, type RuleEdit} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
 
 /** A rule change with the rule before and after it. `latest` is the change that a revocation would cancel. */

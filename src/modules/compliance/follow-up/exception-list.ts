@@ -14,7 +14,11 @@ import {isSecretResult} from './record.store.ts'
 
 export const canListExceptions = (ability: Ability): boolean => canSome(ability, 'list', followUpSubject)
 
-async function filterListableExceptions(deps: Deps, ability: Ability, rows: Awaited<ReturnType<typeof approvedExceptions>>) {
+async function filterListableExceptions(
+  deps: Deps,
+  ability: Ability,
+  rows: Awaited<ReturnType<typeof approvedExceptions>>,
+) {
   const open = []
   for (const row of rows)
     if (can(ability, 'list', followUpSubject, row) && !(await isSecretResult(deps, row))) open.push(row)
@@ -38,7 +42,10 @@ export const exceptionList = (deps: Deps) =>
     allows: canListExceptions,
     perPage: 50,
     async items({ability, lang, t}, {offset, limit}) {
-      const rows = (await filterListableExceptions(deps, ability, await approvedExceptions(deps.db))).slice(offset, offset + limit)
+      const rows = (await filterListableExceptions(deps, ability, await approvedExceptions(deps.db))).slice(
+        offset,
+        offset + limit,
+      )
       if (rows.length === 0) return []
       const ids = rows.map(({followUpId}) => followUpId)
       const counts = new Map(rows.map(({ruleId}) => [ruleId, 1]))
@@ -49,7 +56,15 @@ export const exceptionList = (deps: Deps) =>
         const result = known.find((each) => each.followUpId === followUpId)
         const name = currentRuleCatalogue(deps).rules.get(ruleId)?.title[lang] ?? ruleTitle
         const under = result?.label ?? t('resultFollowUp.list.closed')
-        return {href: result ? compliancePaths.result(result.id) : '', name, under, approver, approvedOn, untilOn, revokedOn}
+        return {
+          href: result ? compliancePaths.result(result.id) : '',
+          name,
+          under,
+          approver,
+          approvedOn,
+          untilOn,
+          revokedOn,
+        }
       })
     },
     columns: [

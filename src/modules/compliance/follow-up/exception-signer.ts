@@ -1,6 +1,6 @@
 // Who may approve an exception, and whom it concerns.
 import {buildOfficeAuthority, dutyReliefStake} from '#services/approvals'
-import type {SigningPolicy, DocumentInterests, RecordingContext} from '#services/from-paper'
+import type {DocumentInterests, RecordingContext, SigningPolicy} from '#services/from-paper'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {exceptionById, followUpById, selectFollowUpResults} from './follow-up.store.ts'
@@ -32,10 +32,18 @@ export const exceptionStake = async (typing: RecordingContext, id: string): Prom
  * Describes who may sign an exception, and the facts to verify against the signed document. `id` is the exception's ID,
  * if it already exists.
  */
-export async function exceptionSigningAuthority(typing: RecordingContext, unitId: string | null, id?: string | null): Promise<SigningPolicy> {
+export async function exceptionSigningAuthority(
+  typing: RecordingContext,
+  unitId: string | null,
+  id?: string | null,
+): Promise<SigningPolicy> {
   const {db} = typing
   const over = unitId ?? (await findRootUnitId(db)) ?? null
-  const power = buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: exceptionMatter})
+  const power = buildOfficeAuthority(typing, {
+    offices: ['governor', 'deputy-governor'],
+    unitId: over,
+    matter: exceptionMatter,
+  })
   const exception = id && (await exceptionById(db, id))
   if (!exception) return power
   const {followUpId, ruleTitle, recordLabel, justification, evidence, untilOn: day} = exception

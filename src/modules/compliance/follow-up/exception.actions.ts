@@ -1,23 +1,29 @@
 import {type Deps, listAbilityModules, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {type ApprovalResult, submitForApproval, type ApprovalRouting, listDecisionSteps, withdrawRequest} from '#services/approvals'
-import {isSamePerson, markFromPaper, type ScannedPaper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  listDecisionSteps,
+  submitForApproval,
+  withdrawRequest,
+} from '#services/approvals'
+import {isSamePerson, markFromPaper, type PaperAct, type PaperFacts, type ScannedPaper} from '#services/from-paper'
 import type {Upload} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {resultRecordUnitId} from '../result.ts'
 import type {ResultRow} from '../result-list.store.ts'
-import {listExceptionParties, exceptionSigningAuthority} from './exception-signer.ts'
+import {exceptionSigningAuthority, listExceptionParties} from './exception-signer.ts'
 import {attachFollowUpEvidence, findVisibleResult, lockFollowUp} from './follow-up.actions.ts'
-import {exceptionById, listFollowUpExceptions, followUpById} from './follow-up.store.ts'
+import {exceptionById, followUpById, listFollowUpExceptions} from './follow-up.store.ts'
 import {
+  canHaveException,
+  canManageFollowUp,
   exceptionMatter,
   exceptionSubject,
-  resultExceptions,
   followUpSubject,
   isExceptionInForce,
   isExceptionPending,
-  canManageFollowUp,
-  canHaveException,
+  resultExceptions,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultExceptionTable} from './tables.ts'
@@ -73,7 +79,12 @@ export async function requestException(tx: Tx, deps: Deps, resultId: string, inp
  * Records an exception that was approved on paper. It creates no approval request, so it also works for secret results
  * and for an approver outside the province.
  */
-export async function recordPaperException(tx: Tx, deps: Deps, resultId: string, input: Grounds & ScannedPaper): Promise<void> {
+export async function recordPaperException(
+  tx: Tx,
+  deps: Deps,
+  resultId: string,
+  input: Grounds & ScannedPaper,
+): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
   await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
@@ -89,7 +100,12 @@ async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperFacts
  * Applies the outcome of an exception's approval request.
  * @throws Refusal forbidden: the signer has an interest in the exception; conflict: its end date has passed
  */
-export async function applyExceptionDecision(tx: Tx, id: string, {decisionId, state, on}: ApprovalResult, deps: Deps): Promise<void> {
+export async function applyExceptionDecision(
+  tx: Tx,
+  id: string,
+  {decisionId, state, on}: ApprovalResult,
+  deps: Deps,
+): Promise<void> {
   const exception = await resultExceptions.locked(tx, id, null)
   if (state !== 'approved') {
     const next = state === 'returned' || state === 'rejected' ? state : 'withdrawn'
@@ -133,5 +149,6 @@ export const exceptionOnPaper: PaperAct = {
     return followUp !== undefined && canManageFollowUp(listAbilityModules(ability), ability, followUp)
   },
   correct: (tx, {partId}, facts) => approveFromPaper(tx, partId ?? '', facts),
-  withdraw: async (tx, {partId}, reason) => withdrawException(tx, await resultExceptions.locked(tx, partId ?? '', null), {reason}),
+  withdraw: async (tx, {partId}, reason) =>
+    withdrawException(tx, await resultExceptions.locked(tx, partId ?? '', null), {reason}),
 }

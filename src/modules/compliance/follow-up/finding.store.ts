@@ -4,9 +4,9 @@ import type {Rule} from '#core/rules'
 import {newId} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
-import {buildResultViewContext, buildResultItem} from '../reading.ts'
 import {listResults, resultById} from '../result-list.store.ts'
-import {type ResultQueryParams, parseResultFilter, toResultListQuery} from '../result-list.ts'
+import {parseResultFilter, type ResultQueryParams, toResultListQuery} from '../result-list.ts'
+import {buildResultItem, buildResultViewContext} from '../result-view.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {exceptedBreachCondition, loadFollowUpMarks} from './follow-up.store.ts'
 import {pickResultKey} from './follow-up.ts'
@@ -32,7 +32,10 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Re
   const among = filter.excepted ? exceptedBreachCondition(known, today) : known
   const found = query.id
     ? [await resultById(db, known, String(query.id))]
-    : await listResults(db, among, toResultListQuery(filter, reading.catalogue), {from: null, limit: maxBreachesPerFinding})
+    : await listResults(db, among, toResultListQuery(filter, reading.catalogue), {
+        from: null,
+        limit: maxBreachesPerFinding,
+      })
   const rows = []
   for (const row of found) if (row?.outcome === 'breached' && !(await isSecretResult(deps, row))) rows.push(row)
   const marks = await loadFollowUpMarks(db, rows, today)
@@ -51,7 +54,11 @@ export async function linkResultsToFinding({db}: Tx, findingId: string, results:
   await insertMany(db, 'resultFinding', rows)
 }
 
-export async function listFindingsOfResult(deps: Deps, ability: Ability, {subject, subjectId, ruleId, occurrence}: ResultKey) {
+export async function listFindingsOfResult(
+  deps: Deps,
+  ability: Ability,
+  {subject, subjectId, ruleId, occurrence}: ResultKey,
+) {
   if (!canSome(ability, 'inspect', 'Finding')) return []
   const rows = await deps.db
     .selectFrom('resultFinding')

@@ -13,7 +13,7 @@ import {pastResults, type ResultRow, resultById} from '../result-list.store.ts'
 import {requiredRuleFacts} from '../rule-facts.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {findResultFollowUp, resolveResultId} from './follow-up.store.ts'
-import {followUpSubject, resultFollowUps, isAssignee, pickResultKey, canManageFollowUp} from './follow-up.ts'
+import {canManageFollowUp, followUpSubject, isAssignee, pickResultKey, resultFollowUps} from './follow-up.ts'
 import type {ResultFollowUpTable} from './tables.ts'
 
 export const findVisibleResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
@@ -51,7 +51,11 @@ export async function lockFollowUp(tx: Tx, deps: Deps, resultId: string, part: F
 async function createFollowUp(tx: Tx, result: ResultRow, rule: Rule): Promise<string> {
   try {
     return (
-      await resultFollowUps.insert(tx, {...pickResultKey(result), unitId: resultRecordUnitId(result), fact: requiredRuleFacts(rule)[0] ?? ''})
+      await resultFollowUps.insert(tx, {
+        ...pickResultKey(result),
+        unitId: resultRecordUnitId(result),
+        fact: requiredRuleFacts(rule)[0] ?? '',
+      })
     ).id
   } catch (error) {
     throw isDuplicateKeyError(error) ? conflict('refusal.changed') : error
@@ -76,7 +80,12 @@ export async function assignResult(tx: Tx, deps: Deps, resultId: string, input: 
   if (actor) await assertOfficialStays(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
   const [latest] = await pastResults(tx.db, result, 1)
   const anew = {assignedAfter: latest?.id ?? null, correctedOn: null}
-  await resultFollowUps.change(tx, followUp, {...input, ...anew, assigneeName: actor?.name ?? input.assigneeName}, 'assigned')
+  await resultFollowUps.change(
+    tx,
+    followUp,
+    {...input, ...anew, assigneeName: actor?.name ?? input.assigneeName},
+    'assigned',
+  )
 }
 
 /** Reassigns a result to a successor, with the same due date and instruction. */
@@ -89,8 +98,12 @@ export async function reassignResult(tx: Tx, deps: Deps, followUpId: string, to:
 /**
  * Attaches evidence to a follow-up. The files are always encrypted, because they may reveal anything about the record.
  */
-export const attachFollowUpEvidence = (tx: Tx, {keys}: Deps, {id, unitId}: ResultFollowUpTable, files: readonly Upload[]) =>
-  attachUploads(tx, files, {subject: followUpSubject, subjectId: id, unitId, sealWith: keys})
+export const attachFollowUpEvidence = (
+  tx: Tx,
+  {keys}: Deps,
+  {id, unitId}: ResultFollowUpTable,
+  files: readonly Upload[],
+) => attachUploads(tx, files, {subject: followUpSubject, subjectId: id, unitId, sealWith: keys})
 
 type Explanation = Pick<ResultFollowUpTable, 'explanation' | 'actionTaken' | 'correctedOn'> & {
   files: readonly Upload[]
@@ -98,7 +111,13 @@ type Explanation = Pick<ResultFollowUpTable, 'explanation' | 'actionTaken' | 'co
   reason: string | null
 }
 
-export async function recordResultExplanation(tx: Tx, deps: Deps, resultId: string, input: Explanation, version: number) {
+export async function recordResultExplanation(
+  tx: Tx,
+  deps: Deps,
+  resultId: string,
+  input: Explanation,
+  version: number,
+) {
   const {followUp} = await lockFollowUp(tx, deps, resultId, 'answer', version)
   const {explanation, actionTaken, correctedOn} = input
   await resultFollowUps.change(tx, followUp, {explanation, actionTaken, correctedOn}, 'explained')

@@ -1,5 +1,5 @@
 import {type Caller, type Deps, translator} from '#core'
-import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
+import {decisionPath, findVisibleDecision, listRecordDecisions} from '#services/approvals'
 import {listFileViewsForUser} from '#services/files'
 import {comparisonPanels} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
@@ -10,14 +10,14 @@ import type {ResultRow} from '../result-list.store.ts'
 import {findingFromResultsHref, listFindingsOfResult} from './finding.store.ts'
 import {findResultFollowUp, withFollowUpProgress} from './follow-up.store.ts'
 import {
+  canHaveException,
+  canManageFollowUp,
   exceptionSubject,
   followUpSubject,
-  isExceptionInForce,
   isAssignee,
+  isExceptionInForce,
   isExceptionPending,
-  canManageFollowUp,
   resultSubject,
-  canHaveException,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultExceptionTable} from './tables.ts'
@@ -50,11 +50,14 @@ export async function followUpModel(deps: Deps, caller: Caller, result: ResultRo
         ...link(excepts, 'form.fromPaper.title', 'exception/from-paper', 'file'),
         ...link(answers && (isAsked || holding), isAsked ? 'withdraw' : 'form.end.title', 'exception/end', 'close'),
       ],
-      makeFinding: result.outcome === 'breached' && !isSecret ? findingFromResultsHref(caller.ability, [['id', result.id]]) : null,
+      makeFinding:
+        result.outcome === 'breached' && !isSecret ? findingFromResultsHref(caller.ability, [['id', result.id]]) : null,
       facts: followUp ? buildDetailRows(followUp, followUpFacts, lang) : [],
       exceptions: await Promise.all(exceptions.map((each) => exceptionModel(deps, caller, each, lang))),
       findings: await listFindingsOfResult(deps, caller.ability, result),
-      files: followUp ? await listFileViewsForUser(deps, caller.ability, {subject: followUpSubject, id: followUp.id}, t) : [],
+      files: followUp
+        ? await listFileViewsForUser(deps, caller.ability, {subject: followUpSubject, id: followUp.id}, t)
+        : [],
       panels: [
         ...(await comparisonPanels(deps, caller, {subject: resultSubject, id: result.id}, lang)),
         ...(followUp ? await loadRecordPanels(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : []),
@@ -76,7 +79,11 @@ const followUpFacts = [
 ] as const
 const exceptionFacts = ['justification', 'evidence', 'approver', 'approvedOn', 'untilOn', 'revokedOn'] as const
 
-const buildDetailRows = <Name extends string>(row: Record<NoInfer<Name>, string | null>, names: readonly Name[], lang: Lang) =>
+const buildDetailRows = <Name extends string>(
+  row: Record<NoInfer<Name>, string | null>,
+  names: readonly Name[],
+  lang: Lang,
+) =>
   names.flatMap((name) => {
     const value = row[name]
     const label = translator(lang)(`resultFollowUp.field.${name}`)

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
-import {decisionPath, buildProposalForm} from '#services/approvals'
+import {buildProposalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
-import {offerSigners, paperFields, requiredScansField, buildScanOptions, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, offerSigners, paperFields, requiredScansField, wrongScansField} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
@@ -11,7 +11,7 @@ import {compliancePaths} from '../addresses.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
 import {exceptionList} from './exception-list.ts'
-import {assignResult, recordResultExplanation, type FollowUpAccess, requireResultAccess} from './follow-up.actions.ts'
+import {assignResult, type FollowUpAccess, recordResultExplanation, requireResultAccess} from './follow-up.actions.ts'
 import {accountsWithRole, listFollowUpExceptions} from './follow-up.store.ts'
 import {exceptionMatter, followUpSubject, isExceptionPending} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
@@ -75,7 +75,8 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       ...notAhead('assignedOn', assignedOn),
       ...problemIf(dueOn && assignedOn && dueOn < assignedOn, 'dueOn', 'beforeAssigned'),
     ],
-    run: (tx, {result}, {remove, ...input}, sent) => assignResult(tx, deps, result.id, remove ? null : input, sent.version),
+    run: (tx, {result}, {remove, ...input}, sent) =>
+      assignResult(tx, deps, result.id, remove ? null : input, sent.version),
   })
   form('explanation', {
     path: `${resultRoute}/explanation`,

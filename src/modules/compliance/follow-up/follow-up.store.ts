@@ -1,21 +1,21 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  sqlTrue,
   cached,
   cachedQuery,
   canSome,
   compileSqlCondition,
-  subqueryHasId,
   inBatches,
-  type Module,
   listAbilityModules,
+  type Module,
   type Reader,
   readInBatches,
   recordKinds,
   roles,
   rowById,
   type Subject,
+  sqlTrue,
+  subqueryHasId,
   visible,
 } from '#core'
 import {createObjectCache, pluckIds} from '#lib'
@@ -24,7 +24,7 @@ import {authoredRequestsCondition} from '#services/approvals'
 import type {Day} from '#thai'
 import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
 import {fieldVisibilityKey, listRuleSubjects} from '../rule-subject.ts'
-import {followUpSubject, isExceptionInForce, pickResultKey, formatResultKey, findSettlementDate} from './follow-up.ts'
+import {findSettlementDate, followUpSubject, formatResultKey, isExceptionInForce, pickResultKey} from './follow-up.ts'
 import type {ResultFollowUpTable, ResultKey} from './tables.ts'
 
 const selectFollowUps = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
@@ -88,7 +88,9 @@ export async function resolveResultId(db: Reader, id: string): Promise<string | 
   return (await selectFollowUpResults(db, [followUpId]).executeTakeFirst())?.id
 }
 
-const exceptionInForceCondition = (day: Day) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
+const exceptionInForceCondition = (
+  day: Day,
+) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
   and result_exception.until_on >= ${day} and (result_exception.revoked_on is null or result_exception.revoked_on > ${day})`
 
 /** Narrows a condition on results, current or past, to the breaches that are excepted on a day. */
@@ -129,7 +131,10 @@ async function loadProgressBatch(db: Reader, followUps: ResultFollowUpTable[]) {
     .where(sql<SqlBool>`(assigned_after is null or rule_result.id > assigned_after)`)
     .orderBy('ruleResult.id')
     .execute()
-  const stages = Map.groupBy([...past, ...(await selectFollowUpResults(db, ids).execute())], ({followUpId}) => followUpId)
+  const stages = Map.groupBy(
+    [...past, ...(await selectFollowUpResults(db, ids).execute())],
+    ({followUpId}) => followUpId,
+  )
   const exceptions = Map.groupBy(await listFollowUpExceptions(db, ids), ({followUpId}) => followUpId)
   return followUps.map((followUp) => ({
     ...followUp,
@@ -159,7 +164,8 @@ export async function loadFollowUpMarks(db: Reader, rows: readonly ResultKey[], 
   )
   return (row: ResultKey & {outcome: string}) => {
     const followUp = found.get(formatResultKey(row))
-    const exception = row.outcome === 'breached' ? followUp?.exceptions.find((each) => isExceptionInForce(each, today)) : undefined
+    const exception =
+      row.outcome === 'breached' ? followUp?.exceptions.find((each) => isExceptionInForce(each, today)) : undefined
     return {assignee: openAssignee(followUp), exceptedUntil: exception?.untilOn ?? null}
   }
 }

@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {resultNeedsAction, resultRecordUnitId} from '../result.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import type {ResultExceptionTable, ResultFollowUpTable, RecordAndRule, ResultKey} from './tables.ts'
+import type {RecordAndRule, ResultExceptionTable, ResultFollowUpTable, ResultKey} from './tables.ts'
 
 export const followUpSubject = 'ResultFollowUp'
 /**
@@ -43,8 +43,12 @@ export const pickResultKey = ({subject, subjectId, ruleId, occurrence}: ResultKe
   ruleId,
   occurrence,
 })
-export const formatResultKey = ({subject, subjectId, ruleId, occurrence}: RecordAndRule & {occurrence?: string}): string =>
-  `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
+export const formatResultKey = ({
+  subject,
+  subjectId,
+  ruleId,
+  occurrence,
+}: RecordAndRule & {occurrence?: string}): string => `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
 
 export const findResultRuleSubject = (modules: readonly Module[], {subject}: RecordAndRule) =>
   listRuleSubjects(modules).find((each) => each.subject.name === subject)
@@ -53,7 +57,11 @@ export const findResultRuleSubject = (modules: readonly Module[], {subject}: Rec
  * Whether the user may assign and manage a result's follow-up. Those responsible for the record and the province's
  * leaders may. The caller must check that the user may see the result.
  */
-export function canManageFollowUp(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
+export function canManageFollowUp(
+  modules: readonly Module[],
+  ability: Ability,
+  result: ResultKey & {unitId: string | null},
+) {
   const subject = findResultRuleSubject(modules, result)
   if (!subject) return false
   const record = {id: result.subjectId, unitId: resultRecordUnitId(result)}
@@ -75,7 +83,11 @@ const needsNoAction = (stage: ResultState) => !resultNeedsAction(stage)
 export function findSettlementDate(stages: readonly ResultState[]): Day | null {
   const settled = stages.find((stage, at) => {
     const before = stages[at - 1]
-    return before && needsNoAction(stage) && (!needsNoAction(before) || stage.nextOn === null || stage.nextOn > (before.nextOn ?? ''))
+    return (
+      before &&
+      needsNoAction(stage) &&
+      (!needsNoAction(before) || stage.nextOn === null || stage.nextOn > (before.nextOn ?? ''))
+    )
   })
   return settled?.asOf ?? null
 }
@@ -83,6 +95,7 @@ export function findSettlementDate(stages: readonly ResultState[]): Day | null {
 export const isExceptionInForce = ({state, approvedOn, untilOn, revokedOn}: ResultExceptionTable, day: Day): boolean =>
   state === 'approved' && (approvedOn ?? '') <= day && day <= untilOn && (revokedOn === null || day < revokedOn)
 
-export const isExceptionPending = ({state}: ResultExceptionTable): boolean => state === 'proposed' || state === 'returned'
+export const isExceptionPending = ({state}: ResultExceptionTable): boolean =>
+  state === 'proposed' || state === 'returned'
 
 export const canHaveException = ({outcome}: Pick<ResultState, 'outcome'>) => outcome === 'breached' || outcome === 'due'

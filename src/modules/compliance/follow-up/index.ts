@@ -2,6 +2,7 @@
 // into an audit finding.
 import type {Listener, RecordKind} from '#core'
 import {compliancePaths} from '../addresses.ts'
+import {moveFollowUpsAfterMerge} from './cleanup.store.ts'
 import {
   followUpById,
   ownExceptionRequests,
@@ -10,11 +11,15 @@ import {
   selectFollowUpResults,
 } from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject} from './follow-up.ts'
-import {moveFollowUpsAfterMerge} from './forget.store.ts'
 import {isEvidenceHidden, isSecretResult} from './record.store.ts'
 
-export {breachesForFinding, findingFromResultsPath, linkResultsToFinding, maxBreachesPerFinding} from './finding.store.ts'
-export {deleteResultFollowUps} from './forget.store.ts'
+export {deleteResultFollowUps} from './cleanup.store.ts'
+export {
+  breachesForFinding,
+  findingFromResultsPath,
+  linkResultsToFinding,
+  maxBreachesPerFinding,
+} from './finding.store.ts'
 export {rekeyFollowUps} from './rekey.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {
@@ -24,7 +29,8 @@ export const followUpRecords: Record<string, RecordKind> = {
     href: compliancePaths.result,
     confidential: true,
     readable: readableFollowUps,
-    names: async (db, ids) => new Map((await selectFollowUpResults(db, ids).execute()).map((row) => [row.followUpId, row.label])),
+    names: async (db, ids) =>
+      new Map((await selectFollowUpResults(db, ids).execute()).map((row) => [row.followUpId, row.label])),
     abilities({actor, allow, has, units, provinces}) {
       const leaders = ['governor', 'deputy-governor', 'head-of-office'] as const
       allow('list', followUpSubject, {provinceId: {$in: provinces(...leaders, 'chief-auditor', 'auditor')}})

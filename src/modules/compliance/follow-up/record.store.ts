@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {filesOfRecord} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {followUpById} from './follow-up.store.ts'
-import {followUpSubject, findResultRuleSubject} from './follow-up.ts'
+import {findResultRuleSubject, followUpSubject} from './follow-up.ts'
 import type {RecordAndRule} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}

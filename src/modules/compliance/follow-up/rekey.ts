@@ -1,7 +1,7 @@
 import type {Tx} from '#core'
 import type {ResultDifference} from '../result.ts'
 import {findResultFollowUp, followUpsOfRecords} from './follow-up.store.ts'
-import {resultFollowUps, formatResultKey} from './follow-up.ts'
+import {formatResultKey, resultFollowUps} from './follow-up.ts'
 
 /** Keeps follow-ups with their results when the results' occurrences get other keys. */
 export async function rekeyFollowUps(tx: Tx, {rekeyed = []}: ResultDifference): Promise<void> {

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {acquireCheckLock} from '../check.store.ts'
 import type {CheckContext} from '../check-steps.ts'
 import {replaceForecast} from './forecast.store.ts'
-import {predictBreaches} from './foresee.ts'
+import {predictBreaches} from './predict-breaches.ts'
 
 /** Calculates and stores the forecast breaches of a subject up to a date. Pass null as `ids` for all its records. */
 export async function storeForecast(check: CheckContext, ruleSubject: RuleSubject, until: Day, ids: string[] | null) {
@@ -16,7 +16,11 @@ export async function storeForecast(check: CheckContext, ruleSubject: RuleSubjec
 }
 
 /** Updates the stored forecast, if there is one, for the records that a check found changed. */
-export async function refreshForecast(check: CheckContext, ruleSubject: RuleSubject, ids: string[] | null): Promise<void> {
+export async function refreshForecast(
+  check: CheckContext,
+  ruleSubject: RuleSubject,
+  ids: string[] | null,
+): Promise<void> {
   const {forecastUntil} = check.before
   if (forecastUntil === null || forecastUntil <= check.asOf) return
   // No progress is reported, because the check has already counted these records.

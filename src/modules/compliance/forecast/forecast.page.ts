@@ -2,7 +2,13 @@ import type {Deps} from '#core'
 import {outcomeName} from '#core/rules/engine'
 import {addDays, type Day, daysBetween} from '#thai'
 import {compliancePaths} from '../addresses.ts'
-import {formatBreachTitle, certaintyCaveat, type ResultViewContext, resultRecordHref, canSeeRuleValues} from '../reading.ts'
+import {
+  canSeeRuleValues,
+  certaintyCaveat,
+  formatBreachTitle,
+  type ResultViewContext,
+  resultRecordHref,
+} from '../result-view.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {countForecastByRule, storedForecast} from './forecast.store.ts'
 
@@ -35,7 +41,9 @@ export function forecastItem(reading: ResultViewContext, row: Row) {
   return {
     rule: rule.id,
     ...{subject, subjectId, breachedOn, label, unitName},
-    href: row.resultId ? compliancePaths.result(row.resultId) : (resultRecordHref(reading, row) ?? compliancePaths.rule(rule.id)),
+    href: row.resultId
+      ? compliancePaths.result(row.resultId)
+      : (resultRecordHref(reading, row) ?? compliancePaths.rule(rule.id)),
     outcomeName: outcomeName('breached', row.missed),
     title: rule.title[reading.lang],
     heading: formatBreachTitle(rule, reading),

@@ -3,16 +3,16 @@ import {forbidden} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {addDays, type Day, searchText} from '#thai'
-import {type Ctx, field, formGroup, buildPager, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
+import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
 import {buildColumnChart} from '#web/charts'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
 import {type DayRange, readDateChoice, validateDateInRange} from '../day-choice.ts'
 import {loadFollowUpMarks} from '../follow-up/follow-up.store.ts'
-import {buildResultViewContext} from '../reading.ts'
 import {resultsPageSize} from '../result-list.ts'
+import {buildResultViewContext} from '../result-view.ts'
 import {countForecastByWeek, forecastItem, listVisibleForecast} from './forecast.page.ts'
-import {forecastJob, maxForecastDays, defaultForecastDays} from './forecast.ts'
+import {defaultForecastDays, forecastJob, maxForecastDays} from './forecast.ts'
 
 const forecastDateRange = (today: Day): DayRange => ({
   name: 'until',
@@ -82,7 +82,10 @@ async function forecastPage(ctx: Ctx, deps: Deps) {
         })
       : t(until ? 'forecast.notMade' : 'forecast.lead', {until: until ?? ''}),
     mayMake: until !== null && !isReady && canRunCheck(ctx),
-    chart: until && rows.length > 0 ? buildColumnChart(t('forecast.chart'), countForecastByWeek(rows, today, until), lang) : null,
+    chart:
+      until && rows.length > 0
+        ? buildColumnChart(t('forecast.chart'), countForecastByWeek(rows, today, until), lang)
+        : null,
     units,
     search: {
       action: compliancePaths.forecast,
@@ -93,7 +96,9 @@ async function forecastPage(ctx: Ctx, deps: Deps) {
     },
     chips: units.filter(({id}) => id === unit).map(({name}) => ({label: name, href: at({unit: null})})),
     clear: at({unit: null, q: null}),
-    items: rows.slice(from, from + resultsPageSize).map((row) => ({...forecastItem(reading, row), assignee: row.assignee})),
+    items: rows
+      .slice(from, from + resultsPageSize)
+      .map((row) => ({...forecastItem(reading, row), assignee: row.assignee})),
     total: isReady ? rows.length : null,
     next,
     pager: buildPager(from > 0 ? at({}) : null, next),

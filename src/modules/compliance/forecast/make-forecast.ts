@@ -1,11 +1,11 @@
 import {type Deps, transact} from '#core'
 import {addDays, type Day} from '#thai'
-import {saveCheckState, acquireCheckLock} from '../check.store.ts'
+import {acquireCheckLock, saveCheckState} from '../check.store.ts'
 import {beginCheck} from '../check.ts'
 import {type CheckOptions, isCheckAborted} from '../check-steps.ts'
 import {storeForecast} from './forecast.actions.ts'
 import {defaultForecastDays} from './forecast.ts'
-import {type PredictedBreach, predictBreaches} from './foresee.ts'
+import {type PredictedBreach, predictBreaches} from './predict-breaches.ts'
 
 /**
  * Extra days in the stored forecast, so that it still reaches far enough after midnight, or after a weekend on which

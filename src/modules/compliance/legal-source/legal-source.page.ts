@@ -1,4 +1,4 @@
-import type {ResultViewContext} from '../reading.ts'
+import type {ResultViewContext} from '../result-view.ts'
 import {type LegalFact, shippedLegalFacts} from './legal-source.ts'
 
 type Language = Pick<ResultViewContext, 'lang' | 't'>

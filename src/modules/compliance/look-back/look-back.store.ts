@@ -8,7 +8,8 @@ export const lookBackViews = ['differences', 'known-then', 'known-now'] as const
 export type LookBackView = (typeof lookBackViews)[number]
 
 /** A result's outcome as known then and as known now. An outcome is null if the record was not checked. */
-type ComparedResult = Omit<ResultRefColumns, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
+type ComparedResult = Omit<ResultRefColumns, 'id' | 'unitId'> &
+  Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 
 const outcomeNameSql = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
 const resultKeyColumns = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label`

@@ -7,14 +7,31 @@ import {resultsById} from '../result.store.ts'
 import type {ResultDifference} from '../result.ts'
 import {secretRuleSubjectNames} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import {listRemovalsAwaitingAlert, earlierGrounds, findLawChangeAuthor, markRemovalsAlerted, findLastRecordEditor} from './removal.store.ts'
-import {type RemovalCause, type LawCause, detectLawCause, type RemovedBreach, classifyRecordChange, isStillBreach} from './removal.ts'
+import {
+  earlierGrounds,
+  findLastRecordEditor,
+  findLawChangeAuthor,
+  listRemovalsAwaitingAlert,
+  markRemovalsAlerted,
+} from './removal.store.ts'
+import {
+  classifyRecordChange,
+  detectLawCause,
+  isStillBreach,
+  type LawCause,
+  type RemovalCause,
+  type RemovedBreach,
+} from './removal.ts'
 
 /**
  * Records each breach that a check is about to end, with its cause. Secret subjects are skipped, because they appear in
  * no compliance statement.
  */
-export async function recordRemovedBreaches({db}: Tx, check: CheckContext, {differing, gone}: ResultDifference): Promise<void> {
+export async function recordRemovedBreaches(
+  {db}: Tx,
+  check: CheckContext,
+  {differing, gone}: ResultDifference,
+): Promise<void> {
   const secret = secretRuleSubjectNames(check.deps.modules)
   const rows: RemovedBreach[] = []
   for (const breach of await resultsById(db, [...differing.keys(), ...gone], 'breached')) {
@@ -44,7 +61,12 @@ const toRemovalCause = (cause: RemovalCause, changedBy: string | null, alerts: b
   awaitsAlert: Number(alerts),
 })
 
-async function findRemovalCause(db: Reader, check: CheckContext, breach: RuleResultTable, differing: ResultDifference['differing']) {
+async function findRemovalCause(
+  db: Reader,
+  check: CheckContext,
+  breach: RuleResultTable,
+  differing: ResultDifference['differing'],
+) {
   const found = differing.get(breach.id)
   const {subject, ruleId, dueOn} = breach
   const isNew = breach.since >= check.asOf

@@ -32,7 +32,12 @@ export async function findLastRecordEditor(db: Reader, {subject, subjectId}: Rul
  * Returns the account that made or proposed the latest change to a rule, setting or holiday since a date, according to
  * the alert that the change raised.
  */
-export async function findLawChangeAuthor(db: Reader, cause: LawCause, ruleId: string, since: Day): Promise<string | null> {
+export async function findLawChangeAuthor(
+  db: Reader,
+  cause: LawCause,
+  ruleId: string,
+  since: Day,
+): Promise<string | null> {
   const idsIn = (table: 'ruleChange' | 'officeParameter') =>
     db.selectFrom(table).select('id').where('ruleId', '=', ruleId)
   const alert = await db

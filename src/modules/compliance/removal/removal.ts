@@ -52,14 +52,21 @@ const isRecurringRule = ({versions}: Rule): boolean =>
   versions.some(
     ({nextOn, requires}) =>
       nextOn.length > 0 ||
-      listRuleComparisons(requires).every(({fact, value}) => fact === 'asOf' || (isReference(value) && value.fact === 'asOf')),
+      listRuleComparisons(requires).every(
+        ({fact, value}) => fact === 'asOf' || (isReference(value) && value.fact === 'asOf'),
+      ),
   )
 
 /**
  * Classifies how a change to the record ended its breach. `earlier` holds the breach's former grounds, because a late
  * date can be cleared first and then entered again.
  */
-export function classifyRecordChange(rule: Rule, breach: RuleResultTable, found: EvaluatedResult, earlier: string[]): RemovalCause {
+export function classifyRecordChange(
+  rule: Rule,
+  breach: RuleResultTable,
+  found: EvaluatedResult,
+  earlier: string[],
+): RemovalCause {
   const reasonsIn = (grounds: string) => parseGrounds(grounds, breach.asOf).reasons
   const failedIn = (grounds: string) => reasonsIn(grounds).filter(({holds}) => holds === false)
   const failed = failedIn(breach.grounds)

@@ -1,10 +1,24 @@
 import {type Deps, insertMany, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, newId, orNotFound} from '#lib'
-import {type ApprovalResult, loadOfficeNames, submitForApproval, type ApprovalRouting, supersedeEarlierRequests, withdrawReturnedRequest} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  loadOfficeNames,
+  submitForApproval,
+  supersedeEarlierRequests,
+  withdrawReturnedRequest,
+} from '#services/approvals'
 import {acquireCheckLock} from '../check.store.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {deleteSecretResults, listStatementEditions, statementEditions} from './edition.store.ts'
-import {assertStatementDraft, type StatementEdition, emptyStaffTexts, parseStatementRemedies, statementMatter, statementSubject} from './edition.ts'
+import {
+  assertStatementDraft,
+  emptyStaffTexts,
+  parseStatementRemedies,
+  type StatementEdition,
+  statementMatter,
+  statementSubject,
+} from './edition.ts'
 import {readOfficeFigures, readSecretTallies, requireComplianceYear} from './figures.ts'
 import type {StatementRemedies, StatementRule} from './statement.ts'
 import {writeStatement} from './statement-text.ts'
@@ -41,7 +55,13 @@ export async function editStatementTexts(
   await statementEditions.change(tx, await lockDraft(tx, id, version), texts, 'edited')
 }
 
-export async function editStatementRemedy(tx: Tx, id: string, version: number, rule: StatementRule, input: StatementRemedies[string]) {
+export async function editStatementRemedy(
+  tx: Tx,
+  id: string,
+  version: number,
+  rule: StatementRule,
+  input: StatementRemedies[string],
+) {
   const row = await lockDraft(tx, id, version)
   const before = parseStatementRemedies(row)
   await statementEditions.change(tx, row, {remedies: JSON.stringify({...before, [rule.id]: input})}, 'edited', {
@@ -51,7 +71,12 @@ export async function editStatementRemedy(tx: Tx, id: string, version: number, r
 }
 
 /** Freezes today's figures, the text and the secret annex, and sends the edition for signature. Returns the request's id. */
-export async function proposeStatementEdition(tx: Tx, deps: Deps, id: string, routing: ApprovalRouting): Promise<string> {
+export async function proposeStatementEdition(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  routing: ApprovalRouting,
+): Promise<string> {
   const {db} = tx
   const row = await lockDraft(tx, id, null)
   // No check may change a result between the queries that count them.
@@ -77,13 +102,18 @@ export async function proposeStatementEdition(tx: Tx, deps: Deps, id: string, ro
 }
 
 /** Marks an approved edition as signed. An edition that is returned, rejected or recalled becomes a draft again. */
-export async function applyStatementDecision(tx: Tx, id: string, {decisionId, state, on}: ApprovalResult): Promise<void> {
+export async function applyStatementDecision(
+  tx: Tx,
+  id: string,
+  {decisionId, state, on}: ApprovalResult,
+): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
   if (state === 'approved') {
     // The earlier editions are superseded here, because each edition is a separate record and the approval service
     // cannot tell that they are related.
     for (const {id: subjectId, edition} of await listStatementEditions(tx.db, row.fiscalYear))
-      if (edition < row.edition) await supersedeEarlierRequests(tx, {id: decisionId, matter: statementMatter, subjectId})
+      if (edition < row.edition)
+        await supersedeEarlierRequests(tx, {id: decisionId, matter: statementMatter, subjectId})
     return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
   }
   await deleteSecretResults(tx.db, id)

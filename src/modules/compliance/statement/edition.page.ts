@@ -1,21 +1,37 @@
 // The page of one edition of the compliance statement, and the statement's summary on a fiscal year's page.
 import {can, type Deps, type Translate} from '#core'
-import {decisionPath, listRecordDecisions, findLastSignerComment, decisionStateBadge} from '#services/approvals'
+import {decisionPath, decisionStateBadge, findLastSignerComment, listRecordDecisions} from '#services/approvals'
 import {formatDay} from '#thai'
 import {callout, fact, optionalFact, type PageReader, pageHead} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {listStatementEditions} from './edition.store.ts'
-import {crumbsOfYear, type StatementEdition, editionPath, editionTitle, parseStatementRemedies, statementSubject} from './edition.ts'
-import {failureParts, formatNonZeroCounts, proposeConclusion, type RuleReport, buildRuleReport, summariseStatementFigures} from './rule-report.ts'
+import {
+  crumbsOfYear,
+  editionPath,
+  editionTitle,
+  parseStatementRemedies,
+  type StatementEdition,
+  statementSubject,
+} from './edition.ts'
+import {
+  buildRuleReport,
+  failureParts,
+  formatNonZeroCounts,
+  proposeConclusion,
+  type RuleReport,
+  summariseStatementFigures,
+} from './rule-report.ts'
 import {compareEditionWithRecords, figuresOfEdition} from './statement.paper.ts'
 
 const tones = {draft: 'neutral', proposed: 'info', signed: 'good'} as const
 
 const newEditionPath = (year: number) => `${compliancePaths.year(year)}/statement/new`
 
-export const describeStatementState = ({state, signedOn}: Pick<StatementEdition, 'state' | 'signedOn'>, t: Translate): string =>
-  signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`)
+export const describeStatementState = (
+  {state, signedOn}: Pick<StatementEdition, 'state' | 'signedOn'>,
+  t: Translate,
+): string => (signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`))
 
 /** The tables of `compliance/statement/_rules`. The rarer columns share one cell, so that a row fits a small screen. */
 export const ruleTables = (report: RuleReport, t: Translate) =>
@@ -89,7 +105,13 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     notices: [
       ...(isReplaced ? [callout('info', t('statement.replaced'))] : []),
       ...(request && isReturned
-        ? [callout('attention', decisionStateBadge(request.state, t).label, await findLastSignerComment(db, request.id))]
+        ? [
+            callout(
+              'attention',
+              decisionStateBadge(request.state, t).label,
+              await findLastSignerComment(db, request.id),
+            ),
+          ]
         : []),
     ],
     differences: differences.map(({text}) => text),
@@ -113,7 +135,9 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     scope: figures.scope[lang],
     editions: [
       ...editions.map((each) =>
-        fact(t('statement.edition', {edition: each.edition}), describeStatementState(each, t), {href: editionPath(each.id)}),
+        fact(t('statement.edition', {edition: each.edition}), describeStatementState(each, t), {
+          href: editionPath(each.id),
+        }),
       ),
       ...optionalFact(t('statement.field.reason'), row.reason),
       ...requests.map((each) =>

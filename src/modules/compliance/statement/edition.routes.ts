@@ -5,11 +5,24 @@ import {buildProposalForm} from '#services/approvals'
 import {type Ctx, type DefinePages, field, formGroup, loadById, withdrawalForm} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
-import {beginStatementEdition, statementDraftWithdrawal, editStatementRemedy, editStatementTexts, proposeStatementEdition} from './edition.actions.ts'
+import {
+  beginStatementEdition,
+  editStatementRemedy,
+  editStatementTexts,
+  proposeStatementEdition,
+  statementDraftWithdrawal,
+} from './edition.actions.ts'
 import {listStatementEditions, statementEditions} from './edition.store.ts'
-import {assertStatementDraft, crumbsOfYear, type StatementEdition, editionPath, parseStatementRemedies, statementSubject} from './edition.ts'
+import {
+  assertStatementDraft,
+  crumbsOfYear,
+  editionPath,
+  parseStatementRemedies,
+  type StatementEdition,
+  statementSubject,
+} from './edition.ts'
 import {requireComplianceYear} from './figures.ts'
-import {proposeConclusion, proposeRemedyOwner, proposeRemedy} from './rule-report.ts'
+import {proposeConclusion, proposeRemedy, proposeRemedyOwner} from './rule-report.ts'
 import {figuresOfEdition, statementApproval} from './statement.paper.ts'
 
 const editionRoute = editionPath(':id')
@@ -24,7 +37,8 @@ const nullIfSuggested = (typed: string | null, proposed: string) => (typed === p
 export const editionRoutes: DefinePages = (router, deps) => {
   const {db} = deps
   async function loadYear(ctx: Ctx) {
-    if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await findRootUnitId(db)})) throw forbidden()
+    if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await findRootUnitId(db)}))
+      throw forbidden()
     const {year} = await requireComplianceYear(deps, db, ctx.params.year)
     return {year, latest: (await listStatementEditions(db, year))[0]}
   }

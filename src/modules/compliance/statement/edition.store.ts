@@ -1,6 +1,6 @@
-import {cached, entity, buildNameLookup, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
+import {buildNameLookup, cached, entity, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
 import {editionPath, editionTitle, statementAbilities, statementSubject} from './edition.ts'
-import {readFrozenTally, type ResultTally} from './statement.ts'
+import {type ResultTally, readFrozenTally} from './statement.ts'
 
 export const statementEditions = entity('complianceStatement', {
   subject: statementSubject,
@@ -26,7 +26,11 @@ export const deleteSecretResults = (db: Writer, statementId: string) =>
   db.deleteFrom('statementSecretResult').where('statementId', '=', statementId).execute()
 
 /** The frozen secret results that a reader may know of today. Even an overseer may be barred from a case. */
-export async function frozenSecretTallies(db: Reader, statementId: string, visible: SqlCondition): Promise<ResultTally[]> {
+export async function frozenSecretTallies(
+  db: Reader,
+  statementId: string,
+  visible: SqlCondition,
+): Promise<ResultTally[]> {
   const rows = await db
     .selectFrom('statementSecretResult as ruleResult')
     .select('tally')

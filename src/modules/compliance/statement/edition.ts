@@ -52,16 +52,25 @@ export type StatementEdition = {
 
 /** What staff have written in an edition. */
 export type StatementStaffTexts = Pick<StatementEdition, 'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'>
-export const emptyStaffTexts: StatementStaffTexts = {edition: 1, reason: null, conclusion: null, remarks: null, remedies: null}
+export const emptyStaffTexts: StatementStaffTexts = {
+  edition: 1,
+  reason: null,
+  conclusion: null,
+  remarks: null,
+  remedies: null,
+}
 
 export const statementSubject = 'ComplianceStatement'
 export const statementMatter = 'compliance-statement'
 export const editionPath = (id: string): string => `/compliance/statements/${id}`
 
-export const parseStatementRemedies = ({remedies}: StatementStaffTexts): StatementRemedies => readJson<StatementRemedies>(remedies ?? '{}')
+export const parseStatementRemedies = ({remedies}: StatementStaffTexts): StatementRemedies =>
+  readJson<StatementRemedies>(remedies ?? '{}')
 
-export const editionTitle = ({fiscalYear: year, edition}: Pick<StatementEdition, 'fiscalYear' | 'edition'>, t: Translate) =>
-  edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year})
+export const editionTitle = (
+  {fiscalYear: year, edition}: Pick<StatementEdition, 'fiscalYear' | 'edition'>,
+  t: Translate,
+) => (edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year}))
 
 export const crumbsOfYear = (year: number, t: Translate) => [
   {label: t('compliance.title'), href: compliancePaths.overview},

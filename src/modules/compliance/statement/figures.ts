@@ -1,22 +1,22 @@
 // Reads the figures of the office's statement, of its secret annex, and of one reader's extract.
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
-import {ruleAuthorities, type Rule} from '#core/rules'
+import {type Rule, ruleAuthorities} from '#core/rules'
 import {isPracticeDeparture} from '#core/rules/engine'
 import {notFound} from '#lib'
-import {currentRuleCatalogue, ruleCatalogueOnDate, listRulesOfSubject} from '../catalogue.ts'
+import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
-import {formatBreachTitle} from '../reading.ts'
 import {ruleAuthority} from '../result-list.ts'
+import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {parseStartedFiscalYear, type ComplianceYear, resolveComplianceYear} from '../year.ts'
+import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'
 import {describeStatementScope, describeUnseenRules, readRemovals} from './left-out.ts'
 import {disciplinaryRuleIds, isWhollySecret, nonSecretResultCondition, secretResultCondition} from './secrecy.store.ts'
 import {countStatementResults, type ResultGroup} from './statement.store.ts'
-import {type StatementFigures, inBothLanguages, type StatementRule, type ResultTally} from './statement.ts'
+import {inBothLanguages, type ResultTally, type StatementFigures, type StatementRule} from './statement.ts'
 
 /**
  * Parses a fiscal year, and finds the source of its results.
@@ -62,15 +62,32 @@ function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGr
   const isConfirmedSince =
     Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, currentRuleCatalogue(deps).rules.get(rule.id)?.citation)
   const version = rule.versions.at(-1)?.from ?? null
-  return (outcome === 'due' || isConfirmedSince) && isPracticeDeparture(rule, {outcome: 'breached', version, reasons: []})
+  return (
+    (outcome === 'due' || isConfirmedSince) && isPracticeDeparture(rule, {outcome: 'breached', version, reasons: []})
+  )
 }
 
-async function readTallies(deps: Deps, db: Reader, period: ComplianceYear, among: SqlCondition, by: 'unit_id' | 'subject_id') {
+async function readTallies(
+  deps: Deps,
+  db: Reader,
+  period: ComplianceYear,
+  among: SqlCondition,
+  by: 'unit_id' | 'subject_id',
+) {
   const {rules} = ruleCatalogueOnDate(deps, period.asOf)
   const personal = listRuleSubjects(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
   const {year, asOf, source} = period
   const wasDraft = draftWarningCondition(db, deps, {on: asOf, includesDeleted: true})
-  const groups = await countStatementResults(db, among, year, asOf, source, by, draftWarningCondition(db, deps), wasDraft)
+  const groups = await countStatementResults(
+    db,
+    among,
+    year,
+    asOf,
+    source,
+    by,
+    draftWarningCondition(db, deps),
+    wasDraft,
+  )
   return groups.flatMap((group) => {
     const {subject, groupId, ruleId} = group
     const rule = rules.get(ruleId)
@@ -129,7 +146,12 @@ function describeRules(deps: Deps, {asOf}: ComplianceYear, listsEnforced: boolea
     .sort((one, other) => placeOf(one) - placeOf(other))
 }
 
-const datesOf = ({clock}: Deps, {year, asOf, source}: ComplianceYear) => ({year, asOf, source, countedOn: clock.today()})
+const datesOf = ({clock}: Deps, {year, asOf, source}: ComplianceYear) => ({
+  year,
+  asOf,
+  source,
+  countedOn: clock.today(),
+})
 
 /**
  * Counts all non-secret results of the office in a year. The figures depend neither on the user nor on any secret
@@ -155,7 +177,11 @@ export const readSecretTallies = async (deps: Deps, db: Reader, period: Complian
   (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
 
 /** Counts the results that a reader may know of. Secret subjects are left out even for their readers. */
-export async function readVisibleFigures(deps: Deps, ability: Ability, period: ComplianceYear): Promise<StatementFigures> {
+export async function readVisibleFigures(
+  deps: Deps,
+  ability: Ability,
+  period: ComplianceYear,
+): Promise<StatementFigures> {
   const {db} = deps
   const secret = secretRuleSubjectNames(deps.modules)
   const secretRules = disciplinaryRuleIds(deps)
@@ -178,7 +204,11 @@ export async function readVisibleFigures(deps: Deps, ability: Ability, period: C
  * Builds the figures of a user's extract: the counts of the results that the user may see, with notes on what is left
  * out.
  */
-export async function readExtractFigures(deps: Deps, ability: Ability, period: ComplianceYear): Promise<StatementFigures> {
+export async function readExtractFigures(
+  deps: Deps,
+  ability: Ability,
+  period: ComplianceYear,
+): Promise<StatementFigures> {
   const {db} = deps
   const limits = await describeStatementScope(deps, db, period)
   const secretRules = disciplinaryRuleIds(deps)

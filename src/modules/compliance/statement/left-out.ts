@@ -54,7 +54,9 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
     t('statement.meaning'),
     t('statement.noDrafts'),
     t('statement.onlyBreaches'),
-    ...begun.map((key) => t('statement.recordsBegin', {name: t(settingFieldLabels(key).label), day: String(setting(key))})),
+    ...begun.map((key) =>
+      t('statement.recordsBegin', {name: t(settingFieldLabels(key).label), day: String(setting(key))}),
+    ),
     ...(begun.length > 0 ? [t('statement.beforeRecords')] : []),
     ...(off.length > 0
       ? [t('statement.modulesOff', {names: off.map((name) => t(`setting.module.${name}`)).join(', ')})]
@@ -76,7 +78,9 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
  */
 export function describeUnseenRules(deps: Deps, ability: Ability) {
   const catalogue = currentRuleCatalogue(deps)
-  const rules = new Set(listRuleSubjects(deps.modules).flatMap((each) => (each.secret ? [] : listRulesOfSubject(catalogue, each))))
+  const rules = new Set(
+    listRuleSubjects(deps.modules).flatMap((each) => (each.secret ? [] : listRulesOfSubject(catalogue, each))),
+  )
   const unseen = [...rules].filter(({id}) => !canSeeRuleResults(deps.db, deps, ability, id))
   return inBothLanguages((t) => {
     const names = [...Map.groupBy(unseen, ruleAuthority)].map(

@@ -18,7 +18,9 @@ export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageRe
   const {db} = deps
   const known = await readRemovals(deps, db, period, visibleResults(db, deps, ability))
   const knownIds = new Set(known.map(({row}) => row.id))
-  const overseen = canSome(ability, 'read', 'Alert') ? await readRemovals(deps, db, period, nonSecretResultCondition(db, deps)) : []
+  const overseen = canSome(ability, 'read', 'Alert')
+    ? await readRemovals(deps, db, period, nonSecretResultCondition(db, deps))
+    : []
   const units = await unitNames(db, [...new Set(known.flatMap(({row}) => row.unitId ?? []))])
   const all = [...known, ...overseen.filter(({row}) => !knownIds.has(row.id))]
   const removed = await Array.fromAsync(all, async ({row, removal}) => {

@@ -4,18 +4,18 @@ import {isUnconfirmedCertainty} from '#core/rules'
 import type {Lang} from '#thai'
 import {
   breachStates,
-  type StatementCounts,
-  statementColumns,
+  buildStatementLine,
   countTallies,
-  type StatementFigures,
   failureColumns,
   isFailure,
+  type ResultTally,
+  type StatementCounts,
+  type StatementFigures,
   type StatementLine,
-  buildStatementLine,
   type StatementRemedies,
   type StatementRule,
   splitTalliesByYear,
-  type ResultTally,
+  statementColumns,
 } from './statement.ts'
 
 const maxNamedUnits = 5
@@ -83,7 +83,11 @@ export function buildRuleReport(figures: StatementFigures, remedies: StatementRe
 }
 
 /** Formats the non-zero counts among the given columns, each with its label. */
-export const formatNonZeroCounts = (line: StatementCounts, among: readonly (keyof StatementCounts)[], t: Translate): string =>
+export const formatNonZeroCounts = (
+  line: StatementCounts,
+  among: readonly (keyof StatementCounts)[],
+  t: Translate,
+): string =>
   among
     .filter((column) => line[column] > 0)
     .map((column) => t('statement.namedCount', {name: t(`statement.ruleColumn.${column}`), count: line[column]}))

@@ -4,17 +4,22 @@ import {loadOfficeNames} from '#services/approvals'
 import type {PageReader} from '#web'
 import {visibleResults} from '../visible-results.store.ts'
 import {frozenSecretTallies} from './edition.store.ts'
-import {type StatementEdition, editionPath} from './edition.ts'
+import {editionPath, type StatementEdition} from './edition.ts'
 import {readSecretTallies, requireComplianceYear} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
 import {figuresOfEdition, statementSheet} from './statement.paper.ts'
-import {type StatementFigures, inBothLanguages} from './statement.ts'
+import {inBothLanguages, type StatementFigures} from './statement.ts'
 import {writeExtractOrAnnex} from './statement-text.ts'
 
 const thai = translator('th')
 
 /** Returns the annex with the secret results that this reader may know of, and notes on how they have changed since. */
-export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: StatementEdition, replacedBy?: string) {
+export async function drawSecretAnnex(
+  deps: Deps,
+  {ability, lang, t}: PageReader,
+  row: StatementEdition,
+  replacedBy?: string,
+) {
   const {db} = deps
   const {id, edition, state, signedOn, recordedByName: author} = row
   const visible = visibleResults(db, deps, ability)

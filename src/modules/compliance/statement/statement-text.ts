@@ -3,19 +3,27 @@
 import {z} from 'zod'
 import {translator} from '#core'
 import {frozenJsonReader} from '#lib'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks, linesToBlocks, textBlock} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  labelledBlocks,
+  linesToBlocks,
+  numericCell,
+  textBlock,
+} from '#services/approvals'
 import {documentBlockSchema} from '#services/documents'
 import {formatNumber} from '#thai'
 import {parseStatementRemedies, type StatementStaffTexts} from './edition.ts'
 import {
+  buildRuleReport,
   failureParts,
   proposeConclusion,
   type RuleLine,
   type RuleReport,
-  buildRuleReport,
   summariseStatementFigures,
 } from './rule-report.ts'
-import {type StatementCounts, type StatementFigures, failureColumns, removalLine, ruleColumns} from './statement.ts'
+import {failureColumns, removalLine, ruleColumns, type StatementCounts, type StatementFigures} from './statement.ts'
 
 const t = translator('th')
 
@@ -94,7 +102,11 @@ function annexBlocks(figures: StatementFigures, report: RuleReport): DocumentBlo
     textBlock(t('statement.enforcedNote')),
     ruleTable(report.enforced, 'name', ruleColumns, ['enforced']),
     ...(figures.removals.length > 0
-      ? [headingBlock(`บัญชีแนบท้าย 4 ${t('statement.removed')}`), textBlock(t('statement.removedNote')), removalTable(figures)]
+      ? [
+          headingBlock(`บัญชีแนบท้าย 4 ${t('statement.removed')}`),
+          textBlock(t('statement.removedNote')),
+          removalTable(figures),
+        ]
       : []),
   ]
 }
@@ -125,7 +137,9 @@ export function writeStatement(figures: StatementFigures, written: StatementStaf
       ruleTable(report.law, 'breachTitle', failureColumns, []),
       headingBlock('4. ขอบเขตของรายงาน'),
       ...figures.scope.th.map(textBlock),
-      ...(written.remarks ? [headingBlock(`5. ${t('statement.field.remarks')}`), ...linesToBlocks(written.remarks)] : []),
+      ...(written.remarks
+        ? [headingBlock(`5. ${t('statement.field.remarks')}`), ...linesToBlocks(written.remarks)]
+        : []),
     ],
     annex: annexBlocks(figures, report),
   }

@@ -2,13 +2,13 @@
 import {canSome, type Deps, type Reader, translator} from '#core'
 import {
   type ApprovalKind,
-  listRecordDecisions,
   findOfficeHolderName,
-  formatSignerNameLine,
-  loadOfficeNames,
   formatOfficePosition,
-  toBlockViews,
+  formatSignerNameLine,
   listDecisionSteps,
+  listRecordDecisions,
+  loadOfficeNames,
+  toBlockViews,
 } from '#services/approvals'
 import {type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
@@ -16,10 +16,16 @@ import {compliancePaths} from '../addresses.ts'
 import {unitNames} from '../result-list.store.ts'
 import {applyStatementDecision, proposeStatementEdition, undoStatementSignature} from './edition.actions.ts'
 import {statementEditionById} from './edition.store.ts'
-import {type StatementEdition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
+import {editionPath, editionTitle, type StatementEdition, statementMatter, statementSubject} from './edition.ts'
 import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {countTallies, type StatementFigures, readStatementFigures, removalLine, sumStatementTotals} from './statement.ts'
+import {
+  countTallies,
+  readStatementFigures,
+  removalLine,
+  type StatementFigures,
+  sumStatementTotals,
+} from './statement.ts'
 import {readStatementText, type StatementText, writeStatement} from './statement-text.ts'
 
 const t = translator('th')
@@ -36,8 +42,20 @@ type SheetHead = {
   signedOn?: Day | null
 }
 
-export function statementSheet(figures: StatementFigures, {office, summary, details, annex}: StatementText, head: SheetHead) {
-  const {kind, title, author, back = compliancePaths.year(figures.year), edition = 1, signature = [], signedOn = null} = head
+export function statementSheet(
+  figures: StatementFigures,
+  {office, summary, details, annex}: StatementText,
+  head: SheetHead,
+) {
+  const {
+    kind,
+    title,
+    author,
+    back = compliancePaths.year(figures.year),
+    edition = 1,
+    signature = [],
+    signedOn = null,
+  } = head
   return {
     title,
     crumbs: [],
@@ -62,8 +80,11 @@ export function statementSheet(figures: StatementFigures, {office, summary, deta
 }
 
 /** The figures as they were proposed or, for a draft, as they are today. */
-export const figuresOfEdition = async (deps: Deps, db: Reader, {figures, fiscalYear}: StatementEdition): Promise<StatementFigures> =>
-  figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear)
+export const figuresOfEdition = async (
+  deps: Deps,
+  db: Reader,
+  {figures, fiscalYear}: StatementEdition,
+): Promise<StatementFigures> => (figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear))
 
 /** Lists how today's records differ from the frozen figures of an edition. A draft has no differences. */
 export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') =>

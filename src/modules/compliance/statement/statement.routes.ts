@@ -3,12 +3,19 @@ import {can, type Deps, translator} from '#core'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {historyModel, loadTimeline} from '#services/history'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, loadById, parseQueryParams, getPageReader, show, translatorFor} from '#web'
+import {type Ctx, type DefinePages, getPageReader, loadById, parseQueryParams, show, translatorFor} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {describeStatementState, editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
 import {listStatementEditions, statementEditions} from './edition.store.ts'
-import {type StatementEdition, editionPath, editionTitle, emptyStaffTexts, parseStatementRemedies, statementSubject} from './edition.ts'
+import {
+  editionPath,
+  editionTitle,
+  emptyStaffTexts,
+  parseStatementRemedies,
+  type StatementEdition,
+  statementSubject,
+} from './edition.ts'
 import {readExtractFigures, readOfficeFigures, requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
 import {drawSecretAnnex} from './secret-annex.ts'
@@ -20,7 +27,7 @@ import {
   statementSheet,
   statementView,
 } from './statement.paper.ts'
-import {writeStatement, writeExtractOrAnnex} from './statement-text.ts'
+import {writeExtractOrAnnex, writeStatement} from './statement-text.ts'
 import {sendStatementWorkbook} from './workbook.ts'
 
 const thai = translator('th')
@@ -110,7 +117,9 @@ async function exportYear(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** Finds the latest signed edition that replaces this one, and the values for the message that says so. */
 async function findReplacement({db}: Deps, {fiscalYear, edition}: StatementEdition) {
-  const later = (await listStatementEditions(db, fiscalYear)).find((each) => each.edition > edition && each.state === 'signed')
+  const later = (await listStatementEditions(db, fiscalYear)).find(
+    (each) => each.edition > edition && each.state === 'signed',
+  )
   return later && {id: later.id, values: {edition: later.edition, day: later.signedOn ?? ''}}
 }
 

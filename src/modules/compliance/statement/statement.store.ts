@@ -4,7 +4,13 @@ import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {exceptedBreachCondition} from '../follow-up/follow-up.store.ts'
 import {openBreachUrgency} from '../result.ts'
-import {type ResultSource, separateCheckSource, resultsReplacedSince, currentResultSource, type YearCount} from '../year.store.ts'
+import {
+  currentResultSource,
+  type ResultSource,
+  resultsReplacedSince,
+  separateCheckSource,
+  type YearCount,
+} from '../year.store.ts'
 import type {ComplianceYear} from '../year.ts'
 
 type Period = Omit<ComplianceYear, 'checkedAt'>

@@ -104,10 +104,13 @@ export type StatementCounts = Record<(typeof statementColumns | typeof ruleColum
  */
 export type StatementLine = StatementCounts & {name: string; rules: number; unsure: number}
 
-export const isFailure = ({status}: Pick<ResultTally, 'status'>): boolean => breachStates.some((state) => state === status)
+export const isFailure = ({status}: Pick<ResultTally, 'status'>): boolean =>
+  breachStates.some((state) => state === status)
 
 export function countTallies(tallies: readonly ResultTally[]): StatementCounts {
-  const counts = Object.fromEntries([...statementColumns, ...breachStates].map((column) => [column, 0])) as StatementCounts
+  const counts = Object.fromEntries(
+    [...statementColumns, ...breachStates].map((column) => [column, 0]),
+  ) as StatementCounts
   for (const tally of tallies) {
     counts.checked += tally.count
     counts[tally.isExcepted ? 'excepted' : tally.status] += tally.count
@@ -116,7 +119,11 @@ export function countTallies(tallies: readonly ResultTally[]): StatementCounts {
   return counts
 }
 
-export function buildStatementLine({rules}: StatementFigures, name: string, tallies: readonly ResultTally[]): StatementLine {
+export function buildStatementLine(
+  {rules}: StatementFigures,
+  name: string,
+  tallies: readonly ResultTally[],
+): StatementLine {
   const ruleIds = new Set(tallies.map(({ruleId}) => ruleId))
   const unsure = rules.filter(({id, certainty}) => ruleIds.has(id) && isUnconfirmedCertainty(certainty)).length
   return {name, ...countTallies(tallies), rules: ruleIds.size, unsure}

@@ -4,18 +4,18 @@ import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
 import {sendSheet} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
-import {type RuleLine, buildRuleReport} from './rule-report.ts'
+import {buildRuleReport, type RuleLine} from './rule-report.ts'
 import {
   breachStates,
-  statementColumns,
+  buildStatementLine,
+  type ResultTally,
+  removalLine,
   type StatementFigures,
   type StatementLine,
-  buildStatementLine,
-  sumByRuleGroup,
   type StatementRemedies,
-  removalLine,
   splitTalliesByYear,
-  type ResultTally,
+  statementColumns,
+  sumByRuleGroup,
   sumStatementTotals,
 } from './statement.ts'
 
@@ -32,7 +32,8 @@ export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status,
   const report = buildRuleReport(figures, remedies, lang)
   const tallies = splitTalliesByYear(figures)
   const {total, olderOpen, olderPast} = sumStatementTotals(figures, t)
-  const unitName = ({unit, isPersonal}: ResultTally) => unit ?? t(isPersonal ? 'statement.personal' : 'statement.noUnit')
+  const unitName = ({unit, isPersonal}: ResultTally) =>
+    unit ?? t(isPersonal ? 'statement.personal' : 'statement.noUnit')
   const byUnit = (among: ResultTally[]) =>
     [...Map.groupBy(among, unitName)]
       .map(([unit, own]) => buildStatementLine(figures, unit, own))

@@ -1,17 +1,24 @@
 import {type Action, assertUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {loadUnitHeadAuthority, loadOfficeNames, signatureLines} from '#services/approvals'
+import {loadOfficeNames, loadUnitHeadAuthority, signatureLines} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type ScannedPaper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import {markFromPaper, type PaperAct, type PaperFacts, type ScannedPaper} from '#services/from-paper'
 import {isActingHeadMandate} from '../abilities.ts'
 import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
 import {resetReportToCollecting} from '../report/report.actions.ts'
-import {reportById, controlReports} from '../report/report.store.ts'
+import {controlReports, reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
 import type {AssessmentTable, ControlComponents} from '../tables.ts'
 import {assessmentSheet} from './assessment.paper.ts'
-import {assessmentById, assessments, controlRows, listUncoveredFindings, listAssessmentRows, loadAssessmentWithPrevious} from './assessment.store.ts'
-import {listAssessmentGaps, canEditControlAssessment, type AssessmentRowInput, listUncopiedRows} from './assessment.ts'
+import {
+  assessmentById,
+  assessments,
+  controlRows,
+  listAssessmentRows,
+  listUncoveredFindings,
+  loadAssessmentWithPrevious,
+} from './assessment.store.ts'
+import {type AssessmentRowInput, canEditControlAssessment, listAssessmentGaps, listUncopiedRows} from './assessment.ts'
 
 /**
  * Locks an assessment for a change. Its report is locked first, which is the lock order everywhere.
@@ -42,7 +49,12 @@ async function lockForRowChange(tx: Tx, id: string): Promise<AssessmentTable> {
   return assessment
 }
 
-export async function saveAssessmentComponents(tx: Tx, id: string, input: ControlComponents, version: number): Promise<void> {
+export async function saveAssessmentComponents(
+  tx: Tx,
+  id: string,
+  input: ControlComponents,
+  version: number,
+): Promise<void> {
   const assessment = await lockDraftAssessment(tx, id)
   assertUnchanged(assessment, version)
   await assessments.change(tx, assessment, input, 'written')
@@ -87,9 +99,12 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   const {report, assessment} = await lockForUpdate(tx, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
-  if (listAssessmentGaps(await loadAssessmentWithPrevious(tx.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
+  if (listAssessmentGaps(await loadAssessmentWithPrevious(tx.db, assessment)).length > 0)
+    throw conflict('control.problem.incomplete')
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
-  const mandate = tx.actor.mandates.find((each) => isActingHeadMandate(each) && each.agencyIds.includes(assessment.unitId))
+  const mandate = tx.actor.mandates.find(
+    (each) => isActingHeadMandate(each) && each.agencyIds.includes(assessment.unitId),
+  )
   const signature = JSON.stringify(signatureLines(tx.actor.name, 'unit-head', mandate ?? null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
   await archiveIssuedDocument(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
@@ -105,8 +120,13 @@ export async function returnAssessment(tx: Tx, id: string, returnedText: string,
   await resetReportToCollecting(tx, report)
 }
 
-
-async function submitFromPaper(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn, signer}: PaperFacts, verb: string) {
+async function submitFromPaper(
+  tx: Tx,
+  deps: Deps,
+  assessment: AssessmentTable,
+  {doneOn, signer}: PaperFacts,
+  verb: string,
+) {
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
   const signature = JSON.stringify(signatureLines(signer ?? '', 'unit-head', null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signature}, verb)
@@ -119,7 +139,13 @@ async function submitFromPaper(tx: Tx, deps: Deps, assessment: AssessmentTable, 
  * @throws Refusal conflict: the assessment is already submitted, or has rows copied from last year that the letter may
  * lack
  */
-export async function recordAssessmentFromPaper(tx: Tx, deps: Deps, id: string, letter: ScannedPaper, version: number): Promise<void> {
+export async function recordAssessmentFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  letter: ScannedPaper,
+  version: number,
+): Promise<void> {
   const {report, assessment} = await lockForUpdate(tx, id, 'transcribe')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)

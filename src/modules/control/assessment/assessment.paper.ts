@@ -1,8 +1,8 @@
 // The printed forms of an agency's assessment (ปค.4 and ปค.5), which are archived each time its head submits them.
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {assessmentPath} from '../control.ts'
-import {buildControlEvaluationForm, buildComponentsForm, buildControlDocument, sheetView} from '../sheet.ts'
+import {buildComponentsForm, buildControlDocument, buildControlEvaluationForm, sheetView} from '../sheet.ts'
 import {assessmentById, listAssessmentRows} from './assessment.store.ts'
 
 export const assessmentSheet: DocumentTemplate = {
@@ -13,7 +13,10 @@ export const assessmentSheet: DocumentTemplate = {
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
     const post = formatOfficePosition('unit-head', await loadOfficeNames(deps, db, it.unitId, on))
-    const leaves = [buildComponentsForm(agency, it), buildControlEvaluationForm(agency, fiscalYear, await listAssessmentRows(db, id))]
+    const leaves = [
+      buildComponentsForm(agency, it),
+      buildControlEvaluationForm(agency, fiscalYear, await listAssessmentRows(db, id)),
+    ]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
     const sheet = buildControlDocument(title, assessmentPath(id), leaves, {signature, on, post})
     return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}

@@ -8,16 +8,30 @@ import {
   correctionForm,
   type DefinePages,
   field,
+  getPageReader,
   loadById,
   loadEntry,
   type PageReader,
-  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {assessmentPath, assessmentSubject, controlComponents, mapControlComponents, reportPath, reportSubject} from '../control.ts'
+import {
+  assessmentPath,
+  assessmentSubject,
+  controlComponents,
+  mapControlComponents,
+  reportPath,
+  reportSubject,
+} from '../control.ts'
 import {controlForms} from '../forms.ts'
-import {controlStateBadge, type ControlPageEntry, toLabelledFacts, showControlRecord, stepLink, type ControlPageView} from '../page.ts'
+import {
+  type ControlPageEntry,
+  type ControlPageView,
+  controlStateBadge,
+  showControlRecord,
+  stepLink,
+  toLabelledFacts,
+} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
 import {showScannedForm} from '../scanned-form.ts'
@@ -25,8 +39,23 @@ import {uncheckedFormNotes} from '../sheet.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
 import {assessmentSheet} from './assessment.paper.ts'
-import {assessmentById, assessments, listUncoveredFindings, listAssessmentRows, loadAssessmentWithPrevious} from './assessment.store.ts'
-import {validateAssessmentRow, componentFields, improvementProgressFields, listAssessmentGaps, isAssessmentOverdue, canEditControlAssessment, assessmentRowFields, listUncopiedRows} from './assessment.ts'
+import {
+  assessmentById,
+  assessments,
+  listAssessmentRows,
+  listUncoveredFindings,
+  loadAssessmentWithPrevious,
+} from './assessment.store.ts'
+import {
+  assessmentRowFields,
+  canEditControlAssessment,
+  componentFields,
+  improvementProgressFields,
+  isAssessmentOverdue,
+  listAssessmentGaps,
+  listUncopiedRows,
+  validateAssessmentRow,
+} from './assessment.ts'
 
 function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}: PageReader): ControlPageEntry {
   const {
@@ -93,7 +122,8 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
   const canEdit = isAgency || transcribes
   const gaps = isAgency ? listAssessmentGaps(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = controlComponents.every((name) => assessment[name] === null)
-  const copies = isAgency && ((whole.earlier && isBlank) || listUncopiedRows(whole).some(({improvement}) => improvement))
+  const copies =
+    isAgency && ((whole.earlier && isBlank) || listUncopiedRows(whole).some(({improvement}) => improvement))
   const isReady = isAgency && gaps.length === 0
   const offered = findings.map(({id, title}) => ({name: title, ways: [link('fromFinding', `findings/${id}`)]}))
   return {
@@ -102,7 +132,8 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
     lead: submittedOn ? t('control.submittedOn', {day: submittedOn}) : t('control.agencyDue', {day: report.dueOn}),
     notices: [
       state === 'returned' && {tone: 'attention', title: t('control.field.returnedWords'), text: returnedText},
-      isControlReportOpen(report) && isAssessmentOverdue(assessment, report.dueOn, today) && {tone: 'attention', title: t('control.late')},
+      isControlReportOpen(report) &&
+        isAssessmentOverdue(assessment, report.dueOn, today) && {tone: 'attention', title: t('control.late')},
       !isControlReportOpen(report) && !submittedOn && {tone: 'info', title: t('control.problem.goneUp')},
       gaps.length > 0 && {tone: 'info', title: t('control.gaps'), items: gaps},
       isReady && !may('submit') && {tone: 'info', title: t('control.awaitsHead')},
@@ -164,7 +195,13 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
   const form = controlForms(router, deps, crumbOf)
   router.get(assessmentRoute, async (ctx) => {
     const it = await readable(ctx)
-    await showControlRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, getPageReader(ctx, deps)))
+    await showControlRecord(
+      ctx,
+      deps,
+      assessmentSubject,
+      it,
+      await assessmentPage(deps.db, it, getPageReader(ctx, deps)),
+    )
   })
   router.get(`${assessmentRoute}/print`, async (ctx) => {
     const assessment = await readable(ctx)
@@ -222,7 +259,12 @@ const rowRoutes: DefinePages = (router, deps) => {
   const writable = loadEditableAssessment(deps)
   const form = controlForms(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
-  const newRow = {fields: assessmentRowFields, adapt: () => improvementProgressFields(null), check: validateAssessmentRow, redirect}
+  const newRow = {
+    fields: assessmentRowFields,
+    adapt: () => improvementProgressFields(null),
+    check: validateAssessmentRow,
+    redirect,
+  }
   const withRow = loadEntry(deps, writable, listAssessmentRows, 'row')
   form('addRow', {
     path: `${assessmentRoute}/rows/new`,

@@ -9,7 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openReportStates} from '../report/report.ts'
@@ -64,7 +64,9 @@ export const ownAssessments = (db: Reader, ability: Ability) =>
   selectWithReport(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
 
 const pendingAssessmentsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectWithReport(db, rows).where('controlAssessment.state', '!=', 'submitted').where('controlReport.state', 'in', openReportStates),
+  selectWithReport(db, rows)
+    .where('controlAssessment.state', '!=', 'submitted')
+    .where('controlReport.state', 'in', openReportStates),
 )
 
 export const listPendingAssessments = (db: Reader, ability: Ability) =>
@@ -145,9 +147,15 @@ async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTab
     .execute()
 }
 
-export async function loadAssessmentWithPrevious(db: Reader, assessment: AssessmentTable): Promise<AssessmentWithPrevious> {
+export async function loadAssessmentWithPrevious(
+  db: Reader,
+  assessment: AssessmentTable,
+): Promise<AssessmentWithPrevious> {
   const earlier = await findLastSubmitted(db, assessment.unitId, assessment.fiscalYear)
-  const earlierRows = [...(earlier ? await listAssessmentRows(db, earlier.id) : []), ...(await findInheritedRows(db, assessment))]
+  const earlierRows = [
+    ...(earlier ? await listAssessmentRows(db, earlier.id) : []),
+    ...(await findInheritedRows(db, assessment)),
+  ]
   return {assessment, rows: await listAssessmentRows(db, assessment.id), earlier, earlierRows}
 }
 

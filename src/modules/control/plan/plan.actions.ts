@@ -1,11 +1,11 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  createApprovalAuthority,
+  type ApprovalRouting,
   correctEarlierApproval,
+  createApprovalAuthority,
   listRecordDecisions,
   submitForApproval,
-  type ApprovalRouting,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
@@ -15,7 +15,7 @@ import {controlMatters, maxControlRows, planPath, planSubject} from '../control.
 import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
 import type {PlanTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
-import {findLastPlanApproval, planById, riskPlans, plannedRisks, listPlannedRisks} from './plan.store.ts'
+import {findLastPlanApproval, listPlannedRisks, planById, plannedRisks, riskPlans} from './plan.store.ts'
 import {hasPlanYearBegun, type RiskInput, type riskResultFields, unapprovedPlanColumns} from './plan.ts'
 
 /**
@@ -73,7 +73,8 @@ export async function recordRiskResult(
   input: Input<typeof riskResultFields>,
   version: number,
 ): Promise<void> {
-  if (!hasPlanYearBegun(await lockForRiskChange(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')
+  if (!hasPlanYearBegun(await lockForRiskChange(tx, planId, 'approved'), tx.today))
+    throw conflict('control.problem.yearNotBegun')
   await plannedRisks.change(tx, await plannedRisks.locked(tx, id, version, {planId}), input, 'result-written')
 }
 
@@ -91,7 +92,8 @@ export async function reviseRiskPlan(tx: Tx, id: string, reason: string, version
 export const planWithdrawal = riskPlans.withdrawal({
   action: 'edit',
   async apply(tx, plan, {reason}: ReasonOnlyInput) {
-    if ((await listRecordDecisions(tx.db, planSubject, plan.id)).length > 0) throw conflict('control.problem.planWentUp')
+    if ((await listRecordDecisions(tx.db, planSubject, plan.id)).length > 0)
+      throw conflict('control.problem.planWentUp')
     for (const risk of await listPlannedRisks(tx.db, plan.id)) await plannedRisks.remove(tx, risk, 'risk-removed')
     await riskPlans.remove(tx, plan, 'removed', {reason})
   },
@@ -115,7 +117,8 @@ export async function proposeRiskPlan(tx: Tx, deps: Deps, id: string, input: App
 }
 
 async function requireResults(db: Reader, id: string): Promise<void> {
-  if ((await listPlannedRisks(db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
+  if ((await listPlannedRisks(db, id)).some(({progress}) => progress === null))
+    throw conflict('control.problem.noResults')
 }
 
 /**
@@ -130,7 +133,6 @@ export async function proposeRiskResults(tx: Tx, deps: Deps, id: string, input: 
   return submitForApproval(tx, deps, {matter: controlMatters.results, subjectId: id, ...input})
 }
 
-
 /**
  * Records that the governor approved a risk plan on paper before it was entered. This is possible only for the first
  * approval, because revisions are submitted in Mukda.
@@ -143,7 +145,13 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
   await assertPlanHasRisks(tx.db, id)
   await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
-  await submitForApproval(tx, deps, {matter: controlMatters.plan, subjectId: id, route: null, note: null, earlier: input})
+  await submitForApproval(tx, deps, {
+    matter: controlMatters.plan,
+    subjectId: id,
+    route: null,
+    note: null,
+    earlier: input,
+  })
 }
 
 /**
@@ -187,7 +195,6 @@ export const riskPlanApprovedPaperAct: PaperAct = {
   },
 }
 
-
 function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): void {
   const startsOn = fiscalYearStart(fiscalYear)
   const day = approvedOn !== null && approvedOn > startsOn ? approvedOn : startsOn
@@ -198,7 +205,13 @@ function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): voi
  * Records the first report on a plan's results, which the governor saw on paper before it was entered.
  * @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn`
  */
-export async function recordReportedResults(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
+export async function recordReportedResults(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ControlPaperApproval,
+  version: number,
+) {
   const plan = await lockPlanInState(tx, id, 'approved')
   assertUnchanged(plan, version)
   if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
@@ -206,7 +219,13 @@ export async function recordReportedResults(tx: Tx, deps: Deps, id: string, inpu
   assertReportable(plan, input.doneOn)
   await markFromPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
-  await submitForApproval(tx, deps, {matter: controlMatters.results, subjectId: id, route: null, note: null, earlier: input})
+  await submitForApproval(tx, deps, {
+    matter: controlMatters.results,
+    subjectId: id,
+    route: null,
+    note: null,
+    earlier: input,
+  })
 }
 
 export const riskResultsPaperAct: PaperAct = {

@@ -5,21 +5,29 @@ import {conflict} from '#lib'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {
   type ApprovalKind,
-  listRecordDecisions,
+  createNameFreezer,
   findOfficeHolderName,
   isIssuedState,
-  createNameFreezer,
-  textBlock,
+  listRecordDecisions,
   planAmendmentStake,
+  textBlock,
 } from '#services/approvals'
 import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
-import {controlMatters, planPath, planSubject, governorApprovalRoutes} from '../control.ts'
-import {longDay, buildControlDocument, sheetView, shortDay, joinNonEmptyLines, textTableBlock, thaiControlText} from '../sheet.ts'
+import {controlMatters, governorApprovalRoutes, planPath, planSubject} from '../control.ts'
+import {
+  buildControlDocument,
+  joinNonEmptyLines,
+  longDay,
+  sheetView,
+  shortDay,
+  textTableBlock,
+  thaiControlText,
+} from '../sheet.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
-import {planById, riskPlans, listPlannedRisks} from './plan.store.ts'
+import {listPlannedRisks, planById, riskPlans} from './plan.store.ts'
 import {parseRiskSnapshot, unapprovedPlanColumns} from './plan.ts'
 
 export function formatRiskLevel(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
@@ -53,7 +61,10 @@ const forms = {
     title: 'รายงานผลการบริหารจัดการความเสี่ยง',
     columns: [
       ...sharedColumns,
-      ['ผลการดำเนินการ', (risk) => joinNonEmptyLines(risk.progress && thaiControlText(`progress.${risk.progress}`), risk.progressWords)],
+      [
+        'ผลการดำเนินการ',
+        (risk) => joinNonEmptyLines(risk.progress && thaiControlText(`progress.${risk.progress}`), risk.progressWords),
+      ],
       ['ระดับที่เหลืออยู่', (risk) => formatRiskLevel(risk.likelihoodAfter, risk.impactAfter)],
     ] as Column[],
     up: 'reporting',
@@ -81,10 +92,15 @@ function blocksOf(which: PlanDocumentKind, risks: readonly RiskTable[], hasDoubt
   ]
 }
 
-const titleOf = (which: PlanDocumentKind, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+const titleOf = (which: PlanDocumentKind, {fiscalYear}: PlanTable) =>
+  `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** Whether the plan or its results have changes that the governor has not signed. */
-export const hasUnsignedPlanChanges = (which: PlanDocumentKind, plan: PlanTable, risks: readonly RiskTable[]): boolean =>
+export const hasUnsignedPlanChanges = (
+  which: PlanDocumentKind,
+  plan: PlanTable,
+  risks: readonly RiskTable[],
+): boolean =>
   which === 'plan'
     ? plan.state === 'draft' || plan.state === 'proposed'
     : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, parseRiskSnapshot(plan.figures)))

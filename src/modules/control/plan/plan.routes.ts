@@ -8,22 +8,35 @@ import {
   correctionForm,
   type DefinePages,
   field,
+  getPageReader,
   loadById,
   loadEntry,
   type PageReader,
   parseQueryParams,
-  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {controlPath, controlMatters, planPath, planSubject} from '../control.ts'
-import {controlForms, editableProvince, controlProposalForm} from '../forms.ts'
-import {controlStateBadge, type ControlPageEntry, toLabelledFacts, showControlRecord, stepLink, type ControlPageView} from '../page.ts'
+import {controlMatters, controlPath, planPath, planSubject} from '../control.ts'
+import {controlForms, controlProposalForm, editableProvince} from '../forms.ts'
+import {
+  type ControlPageEntry,
+  type ControlPageView,
+  controlStateBadge,
+  showControlRecord,
+  stepLink,
+  toLabelledFacts,
+} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
-import {hasUnsignedPlanChanges, canProposePlanDocument, isProposedPlan, formatRiskLevel, planSheets} from './plan.paper.ts'
-import {riskPlans, listPlannedRisks} from './plan.store.ts'
-import {validatePlannedRisk, hasPlanYearBegun, riskResultFields, riskFields} from './plan.ts'
+import {
+  canProposePlanDocument,
+  formatRiskLevel,
+  hasUnsignedPlanChanges,
+  isProposedPlan,
+  planSheets,
+} from './plan.paper.ts'
+import {listPlannedRisks, riskPlans} from './plan.store.ts'
+import {hasPlanYearBegun, riskFields, riskResultFields, validatePlannedRisk} from './plan.ts'
 
 const tones = {high: 'attention', medium: 'info', low: 'neutral'}
 
@@ -71,7 +84,10 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
     ],
     next: [
       canEditDraft && risks.length > 0 && link('proposePlan', 'proposal'),
-      canRecordResults && unreported === 0 && hasUnsignedPlanChanges('results', plan, risks) && link('proposeResults', 'results'),
+      canRecordResults &&
+        unreported === 0 &&
+        hasUnsignedPlanChanges('results', plan, risks) &&
+        link('proposeResults', 'results'),
     ],
     sections: [
       {
@@ -116,14 +132,23 @@ export const planRoutes: DefinePages = (router, deps) => {
     load: editableProvince(deps, planSubject),
     fields: {fiscalYear: nearYear(), copy: field.checkbox()},
     adapt: () => ({fiscalYear: nearYear()}),
-    values: (_, ctx) => ({fiscalYear: parseQueryParams(ctx).year ?? fiscalYearOf(addMonths(deps.clock.today(), 3)), copy: true}),
+    values: (_, ctx) => ({
+      fiscalYear: parseQueryParams(ctx).year ?? fiscalYearOf(addMonths(deps.clock.today(), 3)),
+      copy: true,
+    }),
     run: (tx, unitId, {fiscalYear, copy}) => act.beginRiskPlan(tx, unitId, fiscalYear, copy),
     redirect: planPath,
     created: true,
   })
   router.get(planRoute, async (ctx) => {
     const plan = await readable(ctx)
-    await showControlRecord(ctx, deps, planSubject, plan, planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageReader(ctx, deps)))
+    await showControlRecord(
+      ctx,
+      deps,
+      planSubject,
+      plan,
+      planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageReader(ctx, deps)),
+    )
   })
   for (const [which, print, path, name, propose] of [
     ['plan', 'print', 'proposal', 'proposePlan', act.proposeRiskPlan],

@@ -1,4 +1,4 @@
-import {entity, buildNameLookup, type Reader, translator, withEvents} from '#core'
+import {buildNameLookup, entity, type Reader, translator, withEvents} from '#core'
 import {controlMatters, planPath, planSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 

@@ -10,26 +10,34 @@ import {
   type Tx,
 } from '#core'
 import {conflict, invalidField} from '#lib'
-import {type DirectoryUnit, loadUnitDirectoryOnDate, isGroup} from '#modules/personnel'
+import {type DirectoryUnit, isGroup, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
-  createApprovalAuthority,
-  correctEarlierApproval,
-  submitForApproval,
   type ApprovalRouting,
+  correctEarlierApproval,
+  createApprovalAuthority,
+  submitForApproval,
   withdrawEarlierApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type PaperAct, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, listReportAssessments, rowsOfReport} from '../assessment/assessment.store.ts'
-import {mapControlComponents, controlMatters, reportSubject, reviewSubject} from '../control.ts'
+import {controlMatters, mapControlComponents, reportSubject, reviewSubject} from '../control.ts'
 import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {chiefAuditorTitle, reportSheets} from './report.paper.ts'
-import {reportById, controlReports, findControlReview, controlReviews} from './report.store.ts'
-import {firstSentOn, isControlReportOpen, type MergedReport, parseMergedReport, type mergeFields, type ReviewInput, managementVerdict} from './report.ts'
+import {controlReports, controlReviews, findControlReview, reportById} from './report.store.ts'
+import {
+  firstSentOn,
+  isControlReportOpen,
+  type MergedReport,
+  managementVerdict,
+  type mergeFields,
+  parseMergedReport,
+  type ReviewInput,
+} from './report.ts'
 
 type AssessmentRequest = {dueOn: Day; agencies: string[]}
 
@@ -47,7 +55,11 @@ async function createAssessments(tx: Tx, report: Pick<ReportTable, 'id' | 'unitI
   if (drafts.length > 0) await assessments.addAll(tx, drafts, 'called')
 }
 
-export async function requestAgencyAssessments(tx: Tx, unitId: string, input: AssessmentRequest & {fiscalYear: number}): Promise<string> {
+export async function requestAgencyAssessments(
+  tx: Tx,
+  unitId: string,
+  input: AssessmentRequest & {fiscalYear: number},
+): Promise<string> {
   const {fiscalYear, dueOn} = input
   const execute = () => controlReports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
   const id = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
@@ -71,7 +83,12 @@ async function lockOpenReport(tx: Tx, id: string, version: number | null): Promi
  * Changes the due date and the agencies that are asked for an assessment. An agency that has begun its assessment
  * cannot be removed.
  */
-export async function changeAssessmentRequest(tx: Tx, id: string, {dueOn, agencies}: AssessmentRequest, version: number): Promise<void> {
+export async function changeAssessmentRequest(
+  tx: Tx,
+  id: string,
+  {dueOn, agencies}: AssessmentRequest,
+  version: number,
+): Promise<void> {
   const report = await lockOpenReport(tx, id, version)
   const called = await listReportAssessments(tx.db, id)
   const removed = called.filter((it) => !isAssessmentBegun(it) && !agencies.includes(it.unitId))
@@ -294,7 +311,6 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   await archiveIssuedDocument(tx, deps, reportSheets[6], id, {on: signedOn})
 }
 
-
 function assertSignable(report: ReportTable, doneOn: Day): void {
   if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
   const day = parseMergedReport(report)?.amends?.signedOn
@@ -311,10 +327,24 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
   await markFromPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
   const reviewedOn = report.state === 'reviewed' && (await findControlReview(tx.db, id))?.signedOn
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
-  const merged: MergedReport = {province, rows: [], leftOut: [], sent: 0, missing: [], ...parseMergedReport(report), onPaper: true}
+  const merged: MergedReport = {
+    province,
+    rows: [],
+    leftOut: [],
+    sent: 0,
+    missing: [],
+    ...parseMergedReport(report),
+    onPaper: true,
+  }
   const content = reviewedOn && reviewedOn <= input.doneOn ? report.content : JSON.stringify(merged)
   await controlReports.change(tx, report, {state: 'proposed', content}, 'proposed')
-  await submitForApproval(tx, deps, {matter: controlMatters.certificate, subjectId: id, route: null, note: null, earlier: input})
+  await submitForApproval(tx, deps, {
+    matter: controlMatters.certificate,
+    subjectId: id,
+    route: null,
+    note: null,
+    earlier: input,
+  })
 }
 
 export const controlReportSignedPaperAct: PaperAct = {

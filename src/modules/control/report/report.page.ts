@@ -4,12 +4,12 @@ import type {PageReader} from '#web'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {isAssessmentOverdue} from '../assessment/assessment.ts'
 import {assessmentPath, mapControlComponents, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {controlStateBadge, toLabelledFacts, type ControlPageSection, stepLink, type ControlPageView} from '../page.ts'
+import {type ControlPageSection, type ControlPageView, controlStateBadge, stepLink, toLabelledFacts} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {loadReportDeadlines} from '../tasks.ts'
 import {isReportAmendable, isReportUntouched} from './report.actions.ts'
 import {findControlReview} from './report.store.ts'
-import {isDisputedByAuditors, isControlReportOpen, parseMergedReport, managementVerdict} from './report.ts'
+import {isControlReportOpen, isDisputedByAuditors, managementVerdict, parseMergedReport} from './report.ts'
 
 const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
 
@@ -19,7 +19,9 @@ function agenciesSection(report: ReportTable, called: (AssessmentTable & {agency
   const late = (until: string) => t('control.lateBy', {number: daysBetween(report.dueOn, until)})
   const entries = [...owing, ...called.filter(({submittedOn}) => submittedOn !== null)].map((it) => {
     const badge = controlStateBadge(it.state, t)
-    const since = it.submittedOn ?? (isControlReportOpen(report) && isAssessmentOverdue(it, report.dueOn, today) ? today : report.dueOn)
+    const since =
+      it.submittedOn ??
+      (isControlReportOpen(report) && isAssessmentOverdue(it, report.dueOn, today) ? today : report.dueOn)
     const label = `${badge.label} · ${late(since)}`
     return {
       name: it.agency,

@@ -2,25 +2,33 @@
 // them.
 
 import {conflict} from '#lib'
-import {type ApprovalKind, type DocumentBlock, listRecordDecisions, headingBlock, findOfficeHolderName, linesToBlocks, textBlock} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type DocumentBlock,
+  findOfficeHolderName,
+  headingBlock,
+  linesToBlocks,
+  listRecordDecisions,
+  textBlock,
+} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
-import {controlMatters, reportPath, reportSubject, governorApprovalRoutes} from '../control.ts'
+import {controlMatters, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
 import {
-  buildControlEvaluationForm,
   buildComponentsForm,
-  type ControlFormPage,
-  longDay,
-  type ControlFormRow,
-  seeScanText,
   buildControlDocument,
+  buildControlEvaluationForm,
+  type ControlFormPage,
+  type ControlFormRow,
+  formatFiscalYearEnd,
+  longDay,
+  seeScanText,
   sheetView,
   uncheckedFormNotes,
-  formatFiscalYearEnd,
 } from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
-import {reportById, controlReports, findControlReview} from './report.store.ts'
+import {controlReports, findControlReview, reportById} from './report.store.ts'
 import {isDisputedByAuditors, type MergedReport, parseMergedReport} from './report.ts'
 
 export const chiefAuditorTitle = 'หัวหน้าหน่วยงานตรวจสอบภายใน'
@@ -55,7 +63,9 @@ function formOne(report: ReportTable, merged: MergedReport, review: ReviewTable 
     head: ['หนังสือรับรองการประเมินผลการควบคุมภายใน', '(ระดับหน่วยงานของรัฐ)'],
     to: addressee ?? '',
     blocks: [
-      ...(amends ? [textBlock(`ฉบับแก้ไขของรายงานที่ลงนามเมื่อวันที่ ${longDay(amends.signedOn)} เหตุที่แก้ไข: ${amends.reason}`)] : []),
+      ...(amends
+        ? [textBlock(`ฉบับแก้ไขของรายงานที่ลงนามเมื่อวันที่ ${longDay(amends.signedOn)} เหตุที่แก้ไข: ${amends.reason}`)]
+        : []),
       textBlock(
         `${province} ได้ประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${formatFiscalYearEnd(fiscalYear)} ด้วยวิธีการที่หน่วยงานกำหนด ซึ่งเป็นไปตาม${standard} ${assurance}`,
       ),
@@ -73,7 +83,11 @@ function formOne(report: ReportTable, merged: MergedReport, review: ReviewTable 
   }
 }
 
-function formSix({fiscalYear}: ReportTable, merged: MergedReport, {opinion, risksSeen, observations}: ReviewTable): ControlFormPage {
+function formSix(
+  {fiscalYear}: ReportTable,
+  merged: MergedReport,
+  {opinion, risksSeen, observations}: ReviewTable,
+): ControlFormPage {
   const {province} = merged
   const parts: [string, string | null][] = [
     ['ความเสี่ยง', risksSeen],
@@ -101,7 +115,8 @@ function formSix({fiscalYear}: ReportTable, merged: MergedReport, {opinion, risk
 const signedByGovernor = {
   1: formOne,
   4: (report: ReportTable, {province}: MergedReport) => buildComponentsForm(province, report),
-  5: ({fiscalYear}: ReportTable, {province, rows}: MergedReport) => buildControlEvaluationForm(province, fiscalYear, rows),
+  5: ({fiscalYear}: ReportTable, {province, rows}: MergedReport) =>
+    buildControlEvaluationForm(province, fiscalYear, rows),
 }
 
 const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: MergedReport) =>
@@ -207,7 +222,12 @@ export const certificateApproval: ApprovalKind = {
   async ended(tx, id, {state, on, signature = []}, deps) {
     const report = await controlReports.locked(tx, id, null)
     if (state !== 'approved') return controlReports.change(tx, report, {state: 'reviewed'}, 'came-back')
-    await controlReports.change(tx, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
+    await controlReports.change(
+      tx,
+      report,
+      {state: 'signed', signedOn: on, signature: JSON.stringify(signature)},
+      'signed',
+    )
     for (const form of [1, 4, 5] as const) await archiveIssuedDocument(tx, deps, reportSheets[form], id, {on})
   },
   async reopen(tx, id) {

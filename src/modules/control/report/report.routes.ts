@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {type Action, can, type Reader, type Translate} from '#core'
-import {forbidden, pluckIds, notFound} from '#lib'
+import {forbidden, notFound, pluckIds} from '#lib'
 import {paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssuedDocument, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
@@ -10,16 +10,23 @@ import {
   correctionReason,
   type DefinePages,
   field,
+  getPageReader,
   loadById,
   parseQueryParams,
-  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {problemAt, requiredTickedIds} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
-import {controlPath, mapControlComponents, controlMatters, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {controlForms, editableProvince, controlProposalForm} from '../forms.ts'
+import {
+  controlMatters,
+  controlPath,
+  mapControlComponents,
+  reportPath,
+  reportSubject,
+  reviewSubject,
+} from '../control.ts'
+import {controlForms, controlProposalForm, editableProvince} from '../forms.ts'
 import {showControlRecord} from '../page.ts'
 import {showScannedForm} from '../scanned-form.ts'
 import {joinNonEmptyLines, uncheckedFormNotes} from '../sheet.ts'
@@ -30,14 +37,14 @@ import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
 import {
-  validateControlReview,
   formsSentWith,
+  managementVerdict,
   maxMergedTextLength,
-  parseMergedReport,
   mergeFields,
+  parseMergedReport,
   reportForms,
   reviewFields,
-  managementVerdict,
+  validateControlReview,
 } from './report.ts'
 
 const reportRoute = reportPath(':id')
@@ -150,7 +157,9 @@ export const reportRoutes: DefinePages = (router, deps) => {
       return {...report, called: await listReportAssessments(db, report.id)}
     },
     fields: callFields,
-    adapt: async ({unitId, called}) => ({agencies: field.custom(await agencyBoxes(db, unitId, called), optionalTickedIds)}),
+    adapt: async ({unitId, called}) => ({
+      agencies: field.custom(await agencyBoxes(db, unitId, called), optionalTickedIds),
+    }),
     values: ({dueOn, called}) => ({dueOn, agencies: called.map(({unitId}) => unitId)}),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.changeAssessmentRequest(tx, id, input, version),

@@ -1,9 +1,9 @@
 import {
   type Ability,
+  buildNameLookup,
   cachedQuery,
   type Database,
   entity,
-  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,

@@ -11,7 +11,8 @@ import {mergedContentSchema} from './merged-content.schema.ts'
 
 /** The statuses before a report is submitted to the governor, in which its assessments and review can still change. */
 export const openReportStates = ['collecting', 'merged', 'reviewed'] as const
-export const isControlReportOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openReportStates.some((each) => each === state)
+export const isControlReportOpen = ({state}: Pick<ReportTable, 'state'>): boolean =>
+  openReportStates.some((each) => each === state)
 
 /** The merged content of a report, with units' names frozen at the time of the merge. */
 export type MergedReport = {
@@ -48,7 +49,8 @@ const verdicts = ['adequate', 'inadequate'] as const
  * Returns management's conclusion on internal control. It is null before the first merge, because the governor
  * certifies it and it must be chosen deliberately.
  */
-export const managementVerdict = (merged: MergedReport | null) => merged && (merged.inadequate ? 'inadequate' : 'adequate')
+export const managementVerdict = (merged: MergedReport | null) =>
+  merged && (merged.inadequate ? 'inadequate' : 'adequate')
 
 export const isDisputedByAuditors = ({inadequate}: MergedReport, review: ReviewTable | undefined): boolean =>
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
@@ -57,7 +59,8 @@ export const parseMergedReport = ({content}: Pick<ReportTable, 'content'>): Merg
   content ? readMergedContent(content) : null
 
 /** Returns the date on which the report was first sent, so that an amendment does not make a timely report late. */
-export const firstSentOn = (report: ReportTable): Day | null => parseMergedReport(report)?.amends?.sentOn ?? report.sentOn
+export const firstSentOn = (report: ReportTable): Day | null =>
+  parseMergedReport(report)?.amends?.sentOn ?? report.sentOn
 
 export const reportForms = ['1', '4', '5', '6']
 

@@ -1,6 +1,6 @@
 // Turns a user's bars (exclusions from matters) into prohibitions, so that every `can` and `visible` check respects
 // them.
-import {type DefineAbilities, hasRole, type ActorLinkName, type LoadActorLinks} from '#core'
+import {type ActorLinkName, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {type BarListKind, listBarredRecords} from './concern.store.ts'
@@ -22,7 +22,9 @@ export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
   // A user who reads matters through their own role, such as a deputy acting for the governor, does not inherit the
   // bars of the position they act for.
-  const standsInFor = hasRole(actor, ...matterReaderRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
+  const standsInFor = hasRole(actor, ...matterReaderRoles)
+    ? []
+    : actor.mandates.filter(({office}) => office !== 'unit-head')
   const byTie = Map.groupBy(await listBarredRecords(db, actor, standsInFor, day), ({tie}) => tie)
   return Object.fromEntries([...byTie].map(([tie, rows]) => [barListName(tie), rows.map(({id}) => id)]))
 }

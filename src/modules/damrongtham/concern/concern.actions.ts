@@ -6,8 +6,8 @@ import {problemAt} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {type ConcernCorrection, parseConcernAnswer} from './concern.form.ts'
-import {matterBars, listMatterBars, listMatterRoleHolders} from './concern.store.ts'
-import {type MatterBar, type BarTable, isSameBar, barsAllCentreStaff, barAppliesTo} from './concern.ts'
+import {listMatterBars, listMatterRoleHolders, matterBars} from './concern.store.ts'
+import {type BarTable, barAppliesTo, barsAllCentreStaff, isSameBar, type MatterBar} from './concern.ts'
 import {detectMentionBars} from './mention.ts'
 
 type Matter = Pick<MatterTable, 'id' | 'unitId'>

@@ -1,18 +1,18 @@
 // The form fields that ask whom a matter concerns. They are shared by intake, triage and the dedicated form.
 
 import type {Deps, Reader} from '#core'
-import {pluckIds, type Problem} from '#lib'
+import {type Problem, pluckIds} from '#lib'
 import {matchInterestConflicts} from '#modules/committee'
 import {resolveOfficialByName} from '#modules/integrity'
 import {listOfficialRelatives} from '#modules/personnel'
 import {cleanText, type Day, isSameFullName} from '#thai'
-import {field, type Input, buildTranslatedOptions} from '#web'
+import {buildTranslatedOptions, field, type Input} from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
 import {idCheckboxesField} from '../desk/matter-form.ts'
 import {listRecipientAgencies} from '../link/letter.ts'
-import {thai} from '../telling/telling.ts'
+import {thai} from '../notification/notification.ts'
 import {listMatterRoleHolders} from './concern.store.ts'
-import {type MatterBar, buildPersonBar, type MatterRoleHolder, barsAllCentreStaff, barrablePosts} from './concern.ts'
+import {barrablePosts, barsAllCentreStaff, buildPersonBar, type MatterBar, type MatterRoleHolder} from './concern.ts'
 import {barsOnPost} from './mention.ts'
 
 const maxNames = 30
@@ -34,7 +34,10 @@ export const concernFields = {
   named: field.checkboxes([...barrablePosts, 'nobody'], 'role', {
     label: 'concern.field.named',
     help: 'concern.help.named',
-    options: (t) => [...buildTranslatedOptions(barrablePosts, 'role', t), {value: 'nobody', label: t('concern.nobody')}],
+    options: (t) => [
+      ...buildTranslatedOptions(barrablePosts, 'role', t),
+      {value: 'nobody', label: t('concern.nobody')},
+    ],
   }),
   headOf: headOfField([]),
   accused: field.textarea(4000, {
@@ -89,7 +92,11 @@ async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleH
   return {bars, problems}
 }
 
-async function barsOnKin({db, day}: ProvinceContext, holders: readonly MatterRoleHolder[], accused: readonly MatterBar[]): Promise<MatterBar[]> {
+async function barsOnKin(
+  {db, day}: ProvinceContext,
+  holders: readonly MatterRoleHolder[],
+  accused: readonly MatterBar[],
+): Promise<MatterBar[]> {
   if (accused.length === 0) return []
   const officialIds = new Set([...holders, ...accused].flatMap(({officialId}) => officialId ?? []))
   const seats = holders.map((holder, at) => ({...holder, id: String(at)}))

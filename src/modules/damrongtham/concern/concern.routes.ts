@@ -1,5 +1,5 @@
 import type {Deps, Translate} from '#core'
-import {type Ctx, redirectAfterChange, type Routes} from '#web'
+import {type Ctx, type Routes, redirectAfterChange} from '#web'
 import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen, matterPath, mattersPath} from '../matter/matter.ts'
@@ -26,7 +26,9 @@ export function concernRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     page: leadWithMatterTitle('concern'),
     check: async (input, matter) =>
-      hasUnparsedField(input) ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems : [],
+      hasUnparsedField(input)
+        ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems
+        : [],
     run: (tx, {id}, input, {version}) => correctConcern(tx, id, input, version),
     respond: (_, {id}, ctx) => redirectUnlessBarred(ctx, deps, matterPath(id), 'concern.said'),
   })
@@ -36,7 +38,9 @@ export function concernRoutes(router: Routes, deps: Deps): void {
 export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isStillVisible = await matters.one(deps.db, ability, String(ctx.params.id))
-  await (isStillVisible ? redirectAfterChange(ctx, location, {key}) : redirectAfterChange(ctx, mattersPath, {key: 'concern.shutOut'}))
+  await (isStillVisible
+    ? redirectAfterChange(ctx, location, {key})
+    : redirectAfterChange(ctx, mattersPath, {key: 'concern.shutOut'}))
 }
 
 /** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */

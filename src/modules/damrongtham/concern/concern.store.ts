@@ -2,10 +2,10 @@ import {sql} from 'kysely'
 import {type Actor, cachedQuery, type Reader, type Role, withEvents} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {matterOfferSubjects} from '../field/taking-back.ts'
+import {matterOfferSubjects} from '../field/committee-withdrawal.ts'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type BarTable, centreRoles, type MatterRoleHolder, barrablePosts} from './concern.ts'
+import {type BarTable, barrablePosts, centreRoles, type MatterRoleHolder} from './concern.ts'
 
 export const matterBars = withEvents('matterBar', {
   subject: matterSubject,
@@ -42,7 +42,11 @@ export function listMatterBars(db: Reader, matterId: string): Promise<BarTable[]
 const notOpen = ['closed', 'handed-over', 'joined'] as const
 
 export const barsOfOpenMatters = (db: Reader) =>
-  selectBarsWithMatters(db).selectAll('bar').select('matter.id as closes').where('matter.state', 'not in', notOpen).execute()
+  selectBarsWithMatters(db)
+    .selectAll('bar')
+    .select('matter.id as closes')
+    .where('matter.state', 'not in', notOpen)
+    .execute()
 
 export const anyOpenMatter = (db: Reader) =>
   db.selectFrom('matter').select('id').where('state', 'not in', notOpen).limit(1).executeTakeFirst()

@@ -67,7 +67,10 @@ export const barAppliesTo = (bar: MatterBar, holder: MatterRoleHolder): boolean 
  * Returns the role holders who are not barred. An account that is barred through any one of its roles is removed
  * entirely.
  */
-export function filterUnbarredHolders(holders: readonly MatterRoleHolder[], bars: readonly MatterBar[]): MatterRoleHolder[] {
+export function filterUnbarredHolders(
+  holders: readonly MatterRoleHolder[],
+  bars: readonly MatterBar[],
+): MatterRoleHolder[] {
   const out = holders.filter((holder) => bars.some((bar) => barAppliesTo(bar, holder))).map(({accountId}) => accountId)
   return holders.filter(({accountId}) => !out.includes(accountId))
 }

@@ -1,9 +1,9 @@
 // Detects which readers of matters a text mentions: by name, as in disciplinary cases, or by title for the positions
 // above the centre.
-import {mentionsPosition, mentionsFullName} from '#modules/integrity'
+import {mentionsFullName, mentionsPosition} from '#modules/integrity'
 import {searchText} from '#thai'
-import {thai} from '../telling/telling.ts'
-import {type MatterBar, buildPersonBar, type MatterRoleHolder, matterReaderRoles} from './concern.ts'
+import {thai} from '../notification/notification.ts'
+import {buildPersonBar, type MatterBar, type MatterRoleHolder, matterReaderRoles} from './concern.ts'
 
 const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as const
 
@@ -14,7 +14,11 @@ const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as co
 const falseGovernorMentions = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
 
 /** Builds a bar for each holder of a position, or one bar without a person if the position is vacant. */
-export function barsOnPost(holders: readonly MatterRoleHolder[], post: NonNullable<MatterBar['post']>, why: MatterBar['why']): MatterBar[] {
+export function barsOnPost(
+  holders: readonly MatterRoleHolder[],
+  post: NonNullable<MatterBar['post']>,
+  why: MatterBar['why'],
+): MatterBar[] {
   const people = holders.filter(({role}) => role === post)
   const vacancy = {accountId: null, officialId: null, name: thai(`role.${post}`)}
   return (people.length > 0 ? people : [vacancy]).map((person) => ({...buildPersonBar(person, why), post}))
@@ -24,7 +28,11 @@ export function detectMentionBars(text: string, holders: readonly MatterRoleHold
   const written = searchText(text).replace(falseGovernorMentions, '-')
   const readers = holders.filter(({role}) => matterReaderRoles.some((each) => each === role))
   return [
-    ...postsAboveCentre.filter((post) => mentionsPosition(written, post)).flatMap((post) => barsOnPost(holders, post, 'mentioned')),
-    ...readers.filter((reader) => mentionsFullName(written, reader)).map((reader) => buildPersonBar(reader, 'mentioned')),
+    ...postsAboveCentre
+      .filter((post) => mentionsPosition(written, post))
+      .flatMap((post) => barsOnPost(holders, post, 'mentioned')),
+    ...readers
+      .filter((reader) => mentionsFullName(written, reader))
+      .map((reader) => buildPersonBar(reader, 'mentioned')),
   ]
 }

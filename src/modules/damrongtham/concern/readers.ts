@@ -1,17 +1,21 @@
 // Checks that the centre has staff who can read incoming matters.
 import type {Deps} from '#core'
-import {type HealthCheck, checkSecretRecordReaders} from '#services/health'
+import {checkSecretRecordReaders, type HealthCheck} from '#services/health'
 import {readSetting} from '#services/settings'
 import {anyOpenMatter, barsOfOpenMatters, listMatterRoleHolders} from './concern.store.ts'
-import {isCentreStaff, filterUnbarredHolders} from './concern.ts'
+import {filterUnbarredHolders, isCentreStaff} from './concern.ts'
 
 export const isCentreStaffed = async ({db, clock}: Deps): Promise<boolean> =>
-  (await listMatterRoleHolders(db, clock.today())).some((holder) => isCentreStaff(holder) && holder.lastSignInAt !== null)
+  (await listMatterRoleHolders(db, clock.today())).some(
+    (holder) => isCentreStaff(holder) && holder.lastSignInAt !== null,
+  )
 
 export const matterReadersHealthCheck: HealthCheck = async ({db, clock}) => {
   const holders = await listMatterRoleHolders(db, clock.today())
   const isInUse = (await readSetting(db, 'centre.open', clock.today())) === 'on' || (await anyOpenMatter(db))
   const barsByMatter = Map.groupBy(await barsOfOpenMatters(db), ({closes}) => closes).values()
-  const readers = isInUse ? [[], ...barsByMatter].map((bars) => filterUnbarredHolders(holders, bars).filter(isCentreStaff)) : []
+  const readers = isInUse
+    ? [[], ...barsByMatter].map((bars) => filterUnbarredHolders(holders, bars).filter(isCentreStaff))
+    : []
   return checkSecretRecordReaders(readers, 'concern.noReader')
 }

@@ -4,28 +4,28 @@ import {archiveIssuedDocument} from '#services/documents'
 import {correctionReason, field, type Input, type RequestState} from '#web'
 import {loadCounterDeadlines} from '../counter/law.ts'
 import {
+  type CaseSteps,
   counterLetterNumberField,
   longTextField,
   requireNamedEntry,
-  type CaseSteps,
   type StepWithdrawal,
   stepAndLaterSteps,
   type TakenStep,
   takeStep,
 } from '../counter/step.ts'
-import {withdrawMatterFromCommittees} from '../field/taking-back.ts'
+import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {refreshMatterState} from '../link/lock.ts'
 import {lockEditableMatter, saveFormerTextAsNote} from '../matter/matter.actions.ts'
-import {matters, matterNotes, listMatterNotes} from '../matter/matter.store.ts'
+import {listMatterNotes, matterNotes, matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {voidMatterResults} from '../telling/telling.actions.ts'
+import {voidMatterResults} from '../notification/notification.actions.ts'
 import {disputeTemplates} from './consumer.papers.ts'
-import {findDispute, disputes, mediations, findMediationByRound, listMediations} from './consumer.store.ts'
-import {nextDisputeStep, type DisputeCase, disputeSubject, consumerNotices} from './consumer.ts'
+import {disputes, findDispute, findMediationByRound, listMediations, mediations} from './consumer.store.ts'
+import {consumerNotices, type DisputeCase, disputeSubject, nextDisputeStep} from './consumer.ts'
 import {agreementStep, disputeEndNotes, outcomeStep, referralStep, unsettledStep} from './ending.steps.ts'
 import {clockTime, mediationInvitationStep, mediationRecordStep} from './mediation.steps.ts'
-import {evidenceRequestStep, evidenceReceivedStep, complaintSheetStep, requireDispute} from './sheet.steps.ts'
+import {complaintSheetStep, evidenceReceivedStep, evidenceRequestStep, requireDispute} from './sheet.steps.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSteps: CaseSteps<DisputeCase> = {
@@ -55,9 +55,15 @@ export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTabl
  */
 export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: RequestState['body']) {
   const it = await loadDisputeCase(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
-  await takeStep(tx, deps, requireNamedEntry(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
+  await takeStep(
+    tx,
+    deps,
+    requireNamedEntry(disputeSteps, name),
+    {...it, today: tx.today},
+    it.dispute?.version ?? 0,
+    body,
+  )
 }
-
 
 const day = field.omissible(field.actDay())
 const text = field.omissible(longTextField({}))
@@ -143,14 +149,18 @@ async function withdrawSteps(
   const has = (name: string) => steps.some((step) => step.name === name)
   if (!isMatterOpen(matter)) throw conflict('centreCorrection.problem.closed')
   for (const {name, meeting} of steps) {
-    const changes = name === 'record' ? toNullColumns(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
+    const changes =
+      name === 'record' ? toNullColumns(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
     if (meeting) await mediations.change(tx, meeting, changes, 'step-withdrawn', more)
   }
   await disputes.change(tx, dispute, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
   if (has('referral')) await withdrawMatterFromCommittees(tx, matter.id, [disputeSubject])
   if (has('outcome')) await saveFormerTextAsNote(tx, deps, matter, dispute.decision ?? '')
   for (const note of await listMatterNotes(tx.db, matter.id))
-    if (note.kind === 'note' && Object.entries(disputeEndNotes).some(([name, text]) => has(name) && note.words === text))
+    if (
+      note.kind === 'note' &&
+      Object.entries(disputeEndNotes).some(([name, text]) => has(name) && note.words === text)
+    )
       await matterNotes.change(tx, note, {kind: 'mistaken'}, 'entry-withdrawn', more)
   const isOver = nextDisputeStep(await loadDisputeCase(deps, tx.db, matter)) === null
   if (isOver && matter.state === 'ours') await matters.change(tx, matter, {state: 'checked'})
@@ -195,7 +205,8 @@ export const disputeCorrection = disputes.correction({
     // edited.
     const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(consumerNotices)}
     await disputes.change(tx, before, {...changes, ...notified}, 'changed', {reason})
-    if (before.decision && before.decision !== changes.decision) await saveFormerTextAsNote(tx, deps, matter, before.decision)
+    if (before.decision && before.decision !== changes.decision)
+      await saveFormerTextAsNote(tx, deps, matter, before.decision)
     for (const name of ['evidence', 'agreement', 'referral'] as const) {
       const on = changes[disputeStepColumns[name][0]]
       if (on && disputeStepColumns[name].some((column) => before[column] !== changes[column]))
@@ -221,7 +232,13 @@ export const mediationCorrection = mediations.correction({
     const it = await loadDisputeCase(deps, tx.db, matter)
     const isOtherResult = result !== meeting.result
     if (isOtherResult)
-      await withdrawSteps(tx, deps, it, stepAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1), reason)
+      await withdrawSteps(
+        tx,
+        deps,
+        it,
+        stepAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1),
+        reason,
+      )
     const isSameDay = meeting.invitedOn === meeting.plannedOn || invitation.plannedOn < meeting.invitedOn
     const invitedOn = isSameDay && invitation.plannedOn <= heldOn ? invitation.plannedOn : meeting.invitedOn
     const changes = {...invitation, invitedOn, heldOn, present, offer, result}
@@ -231,7 +248,11 @@ export const mediationCorrection = mediations.correction({
       await disputes.change(tx, dispute, {unsettledKnownOn: heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
     if (hasChangedFields(meeting, invitation))
-      await archiveIssuedDocument(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, disputeTemplates.invitation, meeting.id, {
+        on: invitedOn,
+        reason,
+        isSamePaper: true,
+      })
     await archiveIssuedDocument(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason, isSamePaper: true})
   },
 })

@@ -4,17 +4,17 @@ import {loadTimeline} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {loadRecordPanels} from '#web'
 import {dueCallout} from '../counter/law.ts'
-import {correctionPaths, availableStepLinks} from '../counter/step.ts'
+import {availableStepLinks, correctionPaths} from '../counter/step.ts'
 import type {MatterPageContext, MatterSection} from '../matter/section.ts'
-import {loadDisputeCase, disputeSteps} from './consumer.actions.ts'
+import {disputeSteps, loadDisputeCase} from './consumer.actions.ts'
 import {findDispute} from './consumer.store.ts'
 import {
+  disputeDocumentPath,
   disputePath,
   disputeSubject,
-  disputeDocumentPath,
   listDisputeDeadlines,
-  meetingCorrectionPath,
   listMissingNotices,
+  meetingCorrectionPath,
 } from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
@@ -96,7 +96,10 @@ function buildMediationView(row: MediationTable, reading: MatterPageContext) {
     when: heldOn
       ? t('consumer.held', {day: heldOn, venue})
       : t('consumer.planned', {day: plannedOn, time: beginsAt, venue}),
-    facts: toLabelledValues({...(may.keep && {present, offer}), result: result && t(`consumer.result.${result}`)}, reading),
+    facts: toLabelledValues(
+      {...(may.keep && {present, offer}), result: result && t(`consumer.result.${result}`)},
+      reading,
+    ),
     papers: linksTo({invitation: true, record: heldOn}, row.disputeId, `?round=${round}`, reading),
   }
 }

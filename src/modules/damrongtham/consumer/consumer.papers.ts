@@ -5,14 +5,36 @@ import {notFound, orNotFound} from '#lib'
 import {headingBlock, linesToBlocks, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import type {Day} from '#thai'
-import {buildCounterDocument, counterDocumentView, buildCounterLetters, labelledValuesBlock, type CounterDocumentPart, type CounterLetters, numberedParagraphs} from '../counter/paper.ts'
+import {
+  buildCounterDocument,
+  buildCounterLetters,
+  type CounterDocumentPart,
+  type CounterLetters,
+  counterDocumentView,
+  labelledValuesBlock,
+  numberedParagraphs,
+} from '../counter/paper.ts'
 import {requireMatterAuthor} from '../letters/authorship.ts'
 import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {disputes, mediations, mediationById, listMediations, type NumberedDispute, findDisputeWithNumber} from './consumer.store.ts'
-import {disputeDocumentPath, consumerNotices} from './consumer.ts'
-import {buyerNamePlaceholder, evidenceLetter, invitationLetters, referralLetters, complaintDetailsBlock, disputePartyFacts} from './consumer.wording.ts'
+import {
+  disputes,
+  findDisputeWithNumber,
+  listMediations,
+  mediationById,
+  mediations,
+  type NumberedDispute,
+} from './consumer.store.ts'
+import {consumerNotices, disputeDocumentPath} from './consumer.ts'
+import {
+  buyerNamePlaceholder,
+  complaintDetailsBlock,
+  disputePartyFacts,
+  evidenceLetter,
+  invitationLetters,
+  referralLetters,
+} from './consumer.wording.ts'
 import type {MediationTable} from './tables.ts'
 
 const thai = translator('th')
@@ -27,7 +49,11 @@ const documentContext = (row: NumberedDispute) => ({
   back: matterPath(row.id),
 })
 
-const bothSides: NonNullable<CounterDocumentPart['signers']> = [['ผู้บริโภค', buyerNamePlaceholder], ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'], ['ผู้ไกล่เกลี่ย']]
+const bothSides: NonNullable<CounterDocumentPart['signers']> = [
+  ['ผู้บริโภค', buyerNamePlaceholder],
+  ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'],
+  ['ผู้ไกล่เกลี่ย'],
+]
 
 /**
  * Builds the receipt for the consumer, with the complaint's details and the four required notices. It always reflects
@@ -68,7 +94,11 @@ function disputeTemplate(
     async requireAuthor(deps, db, caller, id) {
       const author = await requireMatterAuthor(deps, db, caller, id)
       if (!(await findDisputeWithNumber(db, id))?.[day]) throw notFound()
-      return {...author, href: disputeDocumentPath(id, disputePages[day]), stage: day === 'settledOn' ? 'frozen' : 'unsigned'}
+      return {
+        ...author,
+        href: disputeDocumentPath(id, disputePages[day]),
+        stage: day === 'settledOn' ? 'frozen' : 'unsigned',
+      }
     },
     hasPrivateScan: true,
     unkept: unarchivedDocumentsQuery(name, 'consumerDispute', day),
@@ -90,7 +120,8 @@ function mediationTemplate(
       const date = meeting?.[day]
       if (!meeting || !row || !date) return null
       const content = contentOf(row, date, meeting)
-      if (Array.isArray(content)) return buildCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
+      if (Array.isArray(content))
+        return buildCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
       return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
@@ -149,7 +180,13 @@ export const disputeTemplates = {
       title: `บันทึกการไกล่เกลี่ย ครั้งที่ ${round}`,
       on,
       blocks: [
-        labelledValuesBlock({...disputePartyFacts(row), สถานที่: venue, ผู้เข้าร่วม: present, ข้อเสนอ: offer, ผล: thai(`consumer.result.${result}`)}),
+        labelledValuesBlock({
+          ...disputePartyFacts(row),
+          สถานที่: venue,
+          ผู้เข้าร่วม: present,
+          ข้อเสนอ: offer,
+          ผล: thai(`consumer.result.${result}`),
+        }),
       ],
       signers: bothSides,
     },

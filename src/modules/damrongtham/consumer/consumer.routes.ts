@@ -3,38 +3,45 @@ import {notFound, orNotFound} from '#lib'
 import {fillModelPassages, showDocument, showIssuedDocument} from '#services/documents'
 import {type Ctx, correctionForm, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {handwritingBlank, counterDocumentView} from '../counter/paper.ts'
+import {counterDocumentView, handwritingBlank} from '../counter/paper.ts'
 import {
   correctionPaths,
   requireNamedEntry,
-  validateDateOrder,
-  takenStepWidget,
   stepConsequences,
   stepForm,
   stepWithdrawalFields,
+  takenStepWidget,
+  validateDateOrder,
 } from '../counter/step.ts'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {matterConsequences} from '../matter/consequences.ts'
+import {requireMatter} from '../matter/load.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
-import {requireMatter} from '../matter/opened.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
-  loadDisputeCase,
   disputeCorrection,
   disputeCorrectionFields,
+  disputeStepColumns,
   disputeSteps,
   disputeStepWithdrawal,
-  toNullColumns,
+  listTakenDisputeSteps,
+  loadDisputeCase,
   mediationCorrection,
   mediationCorrectionFields,
-  disputeStepColumns,
-  listTakenDisputeSteps,
   takeDisputeStep,
+  toNullColumns,
 } from './consumer.actions.ts'
 import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
-import {disputes, listMediations, findDisputeWithNumber} from './consumer.store.ts'
-import {type DisputeCase, disputePath, disputeDocumentPath, listDisputeDeadlines, meetingCorrectionPath, maxMediationMeetings} from './consumer.ts'
+import {disputes, findDisputeWithNumber, listMediations} from './consumer.store.ts'
+import {
+  type DisputeCase,
+  disputeDocumentPath,
+  disputePath,
+  listDisputeDeadlines,
+  maxMediationMeetings,
+  meetingCorrectionPath,
+} from './consumer.ts'
 import {earliestNextStepDate} from './mediation.steps.ts'
 import {requireDispute} from './sheet.steps.ts'
 
@@ -121,7 +128,12 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const matter = await requireMatter(ctx, deps, 'edit')
       const name = String(ctx.params.step)
-      return {...matter, name, step: requireNamedEntry(disputeSteps, name), it: await loadDisputeCase(deps, deps.db, matter)}
+      return {
+        ...matter,
+        name,
+        step: requireNamedEntry(disputeSteps, name),
+        it: await loadDisputeCase(deps, deps.db, matter),
+      }
     },
     ...stepForm<DisputeCase>(deps, 'consumer', takeDisputeStep),
     version: ({it}) => it.dispute?.version ?? 0,
@@ -146,6 +158,12 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const name = mayName ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id))?.name : null
   const fill = {buyer: name ?? handwritingBlank, ...(name && {petitioner: name})}
   if (form) await showIssuedDocument(ctx, deps, form, subjectId, {fill})
-  else await showDocument(ctx, deps, counterDocumentView, fillModelPassages((await noticesDocument(deps, dispute)).model, fill))
+  else
+    await showDocument(
+      ctx,
+      deps,
+      counterDocumentView,
+      fillModelPassages((await noticesDocument(deps, dispute)).model, fill),
+    )
   if (name) await recordReadAccess(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
 }

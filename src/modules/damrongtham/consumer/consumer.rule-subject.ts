@@ -1,11 +1,23 @@
 import {can} from '#core'
-import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {bangkokDay} from '#thai'
 import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
-import {disputeIds, disputesToEvaluate, lastSheetChanges, listMediations, type NumberedDispute} from './consumer.store.ts'
-import {disputeSubject, disputeEndingOutcomes, consumerNotices, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
+import {
+  disputeIds,
+  disputesToEvaluate,
+  lastSheetChanges,
+  listMediations,
+  type NumberedDispute,
+} from './consumer.store.ts'
+import {
+  consumerNotices,
+  disputeEndingOutcomes,
+  disputeSubject,
+  listMissingNotices,
+  owesReferralAfterClosing,
+} from './consumer.ts'
 import {disputeResolvingForm} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const

@@ -1,10 +1,10 @@
 import {
   type Ability,
   type Action,
-  type RecordBatch,
-  canSome,
   buildNameLookup,
+  canSome,
   type Reader,
+  type RecordBatch,
   type RecordKind,
   readBatch,
   rowById,
@@ -46,7 +46,8 @@ export const mediations = withEvents('mediation', {
 
 const withMatter = (db: Reader) =>
   db.selectFrom('consumerDispute').innerJoin('matter', 'matter.id', 'consumerDispute.id')
-const matterAccessCondition = (ability: Ability, action: Action<'Matter'>) => visible(ability, action, matterSubject, 'matter')
+const matterAccessCondition = (ability: Ability, action: Action<'Matter'>) =>
+  visible(ability, action, matterSubject, 'matter')
 
 export const disputeRecords: Record<string, RecordKind> = {
   [disputeSubject]: {
@@ -93,7 +94,8 @@ const withNumber = (db: Reader) =>
     .selectAll('consumerDispute')
     .select(['matter.number', 'matter.fiscalYear', 'matter.receivedOn', 'matter.outcome', 'matter.closedOn'])
 
-export const findDisputeWithNumber = (db: Reader, id: string) => withNumber(db).where('matter.id', '=', id).executeTakeFirst()
+export const findDisputeWithNumber = (db: Reader, id: string) =>
+  withNumber(db).where('matter.id', '=', id).executeTakeFirst()
 
 export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof findDisputeWithNumber>>>
 

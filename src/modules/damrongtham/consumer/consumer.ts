@@ -3,8 +3,8 @@
 
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
-import type {DueAction, CounterDeadlines} from '../counter/law.ts'
-import {matterPath, type MatterOutcome} from '../matter/matter.ts'
+import type {CounterDeadlines, DueAction} from '../counter/law.ts'
+import {type MatterOutcome, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
@@ -12,7 +12,8 @@ export const disputeSubject = 'ConsumerDispute'
 export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
 export const meetingCorrectionPath = (id: string, meetingId: string): string =>
   `${disputePath(id)}/meetings/${meetingId}/correction`
-export const disputeDocumentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
+export const disputeDocumentPath = (id: string, documentName: string): string =>
+  `${disputePath(id)}/papers/${documentName}`
 
 /** The outcomes of a matter after which nothing is left to mediate, refer or decide. */
 export const disputeEndingOutcomes: readonly (MatterOutcome | null)[] = ['solved', 'withdrawn', 'in-court', 'mistaken']

@@ -5,14 +5,14 @@ import {archiveIssuedDocument} from '#services/documents'
 import type {Day} from '#thai'
 import {field} from '#web'
 import {actDayWithin, counterLetterNumberField, longTextField} from '../counter/step.ts'
-import {withdrawMatterFromCommittees} from '../field/taking-back.ts'
+import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {nextDisputeStep, type DisputeCase, disputeSubject, owesReferralAfterClosing} from './consumer.ts'
-import {earliestNextStepDate, canHoldMediation} from './mediation.steps.ts'
-import {nextStepAtCentre, requireDispute, defineDisputeStep} from './sheet.steps.ts'
+import {type DisputeCase, disputeSubject, nextDisputeStep, owesReferralAfterClosing} from './consumer.ts'
+import {canHoldMediation, earliestNextStepDate} from './mediation.steps.ts'
+import {defineDisputeStep, nextStepAtCentre, requireDispute} from './sheet.steps.ts'
 
 export const disputeEndNotes = {
   agreement: 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว',
@@ -46,7 +46,10 @@ export const agreementStep = defineDisputeStep({
     if (nextStepAtCentre(it) === 'agreement') return 'next'
     return (isAgreed(it) || (isUnderNegotiation(it) && nextStepAtCentre(it) !== 'record')) && 'also'
   },
-  fields: (it) => ({settledOn: actDayWithin(earliestNextStepDate(it), it.today), terms: field.textarea(8000, {rows: 6, help: true})}),
+  fields: (it) => ({
+    settledOn: actDayWithin(earliestNextStepDate(it), it.today),
+    terms: field.textarea(8000, {rows: 6, help: true}),
+  }),
   values: ({dispute}) => dispute,
   suggest: ({dispute, meetings, today}) => ({
     settledOn: dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today,
@@ -102,7 +105,10 @@ export const referralStep = defineDisputeStep({
 
 export const outcomeStep = defineDisputeStep({
   offered: (it) => pendingStep(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
-  fields: ({dispute, today}) => ({decidedOn: actDayWithin(dispute?.referredOn ?? null, today), decision: longTextField({})}),
+  fields: ({dispute, today}) => ({
+    decidedOn: actDayWithin(dispute?.referredOn ?? null, today),
+    decision: longTextField({}),
+  }),
   values: ({today}) => ({decidedOn: today}),
   async take(tx, deps, it, input) {
     const dispute = requireDispute(it)

@@ -5,11 +5,17 @@ import {archiveIssuedDocument} from '#services/documents'
 import {readClockTime} from '#thai'
 import {field} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {actDayWithin, counterLetterNumberField, longTextField, optionalActDayWithin, plannedDayWithin} from '../counter/step.ts'
+import {
+  actDayWithin,
+  counterLetterNumberField,
+  longTextField,
+  optionalActDayWithin,
+  plannedDayWithin,
+} from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
-import {disputes, mediations, findMediationByRound} from './consumer.store.ts'
-import {type DisputeCase, mediationEndsOn, maxMediationMeetings} from './consumer.ts'
-import {nextStepAtCentre, requireDispute, defineDisputeStep} from './sheet.steps.ts'
+import {disputes, findMediationByRound, mediations} from './consumer.store.ts'
+import {type DisputeCase, maxMediationMeetings, mediationEndsOn} from './consumer.ts'
+import {defineDisputeStep, nextStepAtCentre, requireDispute} from './sheet.steps.ts'
 
 const findPlannedMeeting = ({meetings}: DisputeCase) => meetings.find(({heldOn}) => heldOn === null)
 const meetingsHeld = ({meetings}: DisputeCase) => meetings.filter(({heldOn}) => heldOn !== null)

@@ -4,7 +4,7 @@ import {can} from '#core'
 import type {ResolvingFormContext, RuleSubject} from '#core/rules'
 import {counterRules} from '../counter/law.ts'
 import {isMatterOpen, matterPath, matterSubject} from '../matter/matter.ts'
-import {triagePath} from '../sorting/sorting.ts'
+import {triagePath} from '../triage/triage.ts'
 import {disputeProgress} from './consumer.store.ts'
 import {disputePath, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
 

@@ -6,14 +6,21 @@ import {archiveIssuedDocument} from '#services/documents'
 import {arabicDigits, isNationalId} from '#thai'
 import {field} from '#web'
 import {checkboxFlag, optionalText} from '#web/fields'
-import {actDayWithin, counterLetterNumberField, longTextField, optionalActDayWithin, optionalDayWithin, createStepDefiner} from '../counter/step.ts'
+import {
+  actDayWithin,
+  counterLetterNumberField,
+  createStepDefiner,
+  longTextField,
+  optionalActDayWithin,
+  optionalDayWithin,
+} from '../counter/step.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {nextDisputeStep, type DisputeCase, consumerNotices, listMissingNotices} from './consumer.ts'
+import {consumerNotices, type DisputeCase, listMissingNotices, nextDisputeStep} from './consumer.ts'
 
 export const defineDisputeStep = createStepDefiner<DisputeCase>()
 
@@ -58,7 +65,11 @@ export const complaintSheetStep = defineDisputeStep({
       optional: true,
       help: true,
       options: (t) =>
-        consumerNotices.map((value) => ({value, label: t(`consumer.notices.${value}`), help: t(`consumer.notice.${value}`)})),
+        consumerNotices.map((value) => ({
+          value,
+          label: t(`consumer.notices.${value}`),
+          help: t(`consumer.notice.${value}`),
+        })),
     }),
     noticesToldOn: optionalActDayWithin(it.matter.receivedOn, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(checkboxFlag().transform(() => false)),
@@ -67,7 +78,10 @@ export const complaintSheetStep = defineDisputeStep({
   suggest: ({dispute, today}) => (!dispute || listMissingNotices(dispute).length > 0 ? {noticesToldOn: today} : {}),
   // These texts must not name a protected petitioner, because the business and the sub-committee read them.
   check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
-    validateNoPetitionerNamed({goods, damage, wish}, (await listJoinedPetitioners(db, keys, matter)).filter(isProtectedPetitioner)),
+    validateNoPetitionerNamed(
+      {goods, damage, wish},
+      (await listJoinedPetitioners(db, keys, matter)).filter(isProtectedPetitioner),
+    ),
   async take(tx, _deps, it, typed) {
     const hasAllNotices = consumerNotices.every((each) => typed.notices.includes(each))
     const input = {
@@ -94,7 +108,12 @@ export const evidenceRequestStep = defineDisputeStep({
   }),
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
   async take(tx, deps, it, {letter, ...input}) {
-    await disputes.change(tx, requireDispute(it), {...input, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
+    await disputes.change(
+      tx,
+      requireDispute(it),
+      {...input, evidenceLetter: letter, evidenceComplete: 0},
+      'evidence-asked',
+    )
     await archiveIssuedDocument(tx, deps, disputeTemplates.evidence, it.matter.id, {on: input.evidenceAskedOn})
   },
 })

@@ -20,7 +20,8 @@ const numbers = {
 
 export type CounterDeadlines = Deadlines<keyof typeof counterRules, keyof typeof numbers>
 
-export const loadCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> => loadRuleDeadlines(deps, db, counterRules, numbers)
+export const loadCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> =>
+  loadRuleDeadlines(deps, db, counterRules, numbers)
 
 /** A pending action with its due date. `what` is a message key. */
 export type DueAction = {what: string; dueOn: Day | null}

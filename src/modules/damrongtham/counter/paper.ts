@@ -42,7 +42,12 @@ const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: DocumentContext
   matterId ? buildMatterSignature(deps, db, matterId, {unitId, day}) : letterSignature(deps, db, {unitId, day})
 
 /** Builds the print model of a document. Each of its parts starts on a new page. */
-export async function buildCounterDocument(deps: Deps, db: Reader, about: DocumentContext, leaves: [CounterDocumentPart, ...CounterDocumentPart[]]) {
+export async function buildCounterDocument(
+  deps: Deps,
+  db: Reader,
+  about: DocumentContext,
+  leaves: [CounterDocumentPart, ...CounterDocumentPart[]],
+) {
   const {unit: province} = await loadOfficeNames(deps, db, about.unitId)
   const [first] = leaves
   const signed = first.to ? await signatureOf(deps, db, about, first.on) : {signerName: null, signature: []}
@@ -86,7 +91,12 @@ export type CounterLetters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, H
 type LetterContext = DocumentContext & {name: string; subjectId: string; on: Day | undefined}
 
 /** Builds one or two letters, using the office's own wording where it has one. */
-export async function buildCounterLetters(deps: Deps, db: Reader, place: LetterContext, {heads, ...letters}: CounterLetters) {
+export async function buildCounterLetters(
+  deps: Deps,
+  db: Reader,
+  place: LetterContext,
+  {heads, ...letters}: CounterLetters,
+) {
   const [first, second] = heads
   const divider = headingBlock(secondLetter)
   const required = {...letters.required, ...(second && {ขึ้นหนังสือฉบับที่สอง: [divider]})}

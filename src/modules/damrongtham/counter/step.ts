@@ -74,7 +74,13 @@ export async function takeStep<Case>(
 }
 
 /** Builds the links to the steps that are available now. Their messages are under `<keyPrefix>.step.<name>`. */
-export const availableStepLinks = <Case>(steps: CaseSteps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
+export const availableStepLinks = <Case>(
+  steps: CaseSteps<Case>,
+  it: Case,
+  keyPrefix: string,
+  under: string,
+  t: Translate,
+) =>
   Object.entries(steps).flatMap(([name, step]) => {
     const offered = step.offered(it)
     const label = t(`${keyPrefix}.step.${name}.title`)
@@ -128,7 +134,10 @@ export const actDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.actDay(), thaiDate().superRefine(dateRangeRefinement(from, to)))
 
 export const optionalActDayWithin = (from: Day | null, to: Day | null, extras: {help?: true} = {}) =>
-  field.parsedBy(field.actDay({...extras, optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
+  field.parsedBy(
+    field.actDay({...extras, optional: true}),
+    optionalThaiDate().superRefine(dateRangeRefinement(from, to)),
+  )
 
 export const plannedDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date(), thaiDate().superRefine(dateRangeRefinement(from, to)))
@@ -136,11 +145,14 @@ export const optionalDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
 
 /** The field for the number that the office's registry gave a letter. */
-export const counterLetterNumberField = field.text(120, {label: 'counter.letter', help: 'counter.letterHelp', optional: true})
+export const counterLetterNumberField = field.text(120, {
+  label: 'counter.letter',
+  help: 'counter.letterHelp',
+  optional: true,
+})
 
 export const longTextField = <const E extends {optional?: true; help?: true}>(extras: E) =>
   field.textarea(4000, {rows: 3, ...extras})
-
 
 /** A step that was taken. `label` is a message key; `round` tells meetings, or letters, apart. */
 export type TakenStep = {name: string; label: string; round?: number}
@@ -168,7 +180,11 @@ export function stepAndLaterSteps<T extends TakenStep>(steps: readonly T[], key:
   return steps.slice(at)
 }
 
-export const stepConsequences = (steps: readonly TakenStep[], dues: readonly DueAction[], t: Translate): Consequence[] => [
+export const stepConsequences = (
+  steps: readonly TakenStep[],
+  dues: readonly DueAction[],
+  t: Translate,
+): Consequence[] => [
   ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
   ...dues.map(({what, dueOn}) => ({
     ...dayConsequence(what, dueOn, t),

@@ -8,7 +8,7 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import {readPermitRecordsStart} from '../permission/explanations.ts'
 import {listOpenPermitRequests} from '../permission/permission.store.ts'
 import {listPermitDeadlines, permitRequestPath} from '../permission/permission.ts'
-import {type DueAction, pickSoonestTasks, loadCounterDeadlines} from './law.ts'
+import {type DueAction, loadCounterDeadlines, pickSoonestTasks} from './law.ts'
 
 export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db} = deps

@@ -1,5 +1,5 @@
 import {canSome, type Module, type Reader} from '#core'
-import {cardIfUnrecorded, buildOverviewCard} from '#services/briefing'
+import {buildOverviewCard, cardIfUnrecorded} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
@@ -43,7 +43,10 @@ export async function centreCards(db: Reader, counts: {state: string; count: num
   const title = t('overview.lateAnswers.title')
   const unit = t('overview.lateAnswers.unit', {count: agencies.length})
   const chart = buildBarChart(title, agencies.slice(0, maxAgencies), t)
-  return [matters, buildOverviewCard({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart})]
+  return [
+    matters,
+    buildOverviewCard({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart}),
+  ]
 }
 
 const total = (rows: readonly {count: number}[]) => rows.reduce((sum, {count}) => sum + count, 0)

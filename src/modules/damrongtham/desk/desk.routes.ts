@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, pageHead, type Routes, getPageReader, show, translatorFor} from '#web'
+import {type Ctx, getPageReader, pageHead, type Routes, show, translatorFor} from '#web'
 import {newMatterPath} from '../entry/entry.ts'
 import {findMatterTrackingUrl} from '../entry/receipt.page.ts'
 import {buildMatterListItem} from '../list/list.page.ts'
@@ -42,7 +42,10 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
       href: matterListPath({state}),
       tone: countOf(state) === 0 ? 'neutral' : state === 'sent' ? 'info' : 'attention',
     })),
-    unplaced: sum('unplaced') > 0 ? {count: sum('unplaced'), href: matterListPath({state: 'open', district: noDistrictFilter})} : null,
+    unplaced:
+      sum('unplaced') > 0
+        ? {count: sum('unplaced'), href: matterListPath({state: 'open', district: noDistrictFilter})}
+        : null,
     unasked:
       canEdit && sum('unasked') > 0
         ? {count: sum('unasked'), href: matterListPath({state: 'open', concern: 'unasked'})}

@@ -4,7 +4,7 @@ import {filesOfRecord} from '#services/files'
 import {fact, withQuery} from '#web'
 import {newMatterPath} from '../entry/entry.ts'
 import {acceptsJoinedMatters} from '../joining/joining.actions.ts'
-import {listVisibleJoinedMatters, listVisibleMattersByIds, listMattersReferringTo} from '../joining/joining.store.ts'
+import {listMattersReferringTo, listVisibleJoinedMatters, listVisibleMattersByIds} from '../joining/joining.store.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import type {MatterListRow} from '../list/list.store.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
@@ -14,7 +14,9 @@ import type {MatterPageContext, MatterSection} from '../matter/section.ts'
 import {matterSubpath} from './matter-form.ts'
 
 const actionsIf = (when: boolean, {matter, t}: MatterPageContext, ...names: string[]) =>
-  when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: matterSubpath(matter.id, name), next: false})) : []
+  when
+    ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: matterSubpath(matter.id, name), next: false}))
+    : []
 
 export const petitionerSection: MatterSection = async (reading) => {
   const {deps, matter, may, t} = reading

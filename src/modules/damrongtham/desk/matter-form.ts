@@ -2,8 +2,8 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {field, formGroup, type Routes} from '#web'
+import {requireMatter} from '../matter/load.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {requireMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
 export const matterSubpath = (id: string, name: string): string => `${matterPath(id)}/${name}`

@@ -12,9 +12,9 @@ import {visitSubject} from '../field/visit.ts'
 import {linkEnclosureSubject, linkEntrySubject, linkSubject} from '../link/link.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterNumber, matterPath, matterSubject, matterNoteSubject} from '../matter/matter.ts'
+import {matterNoteSubject, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
-import {thai} from '../telling/telling.ts'
+import {thai} from '../notification/notification.ts'
 
 type NumberedMatter = {id: string; number: number; fiscalYear: number}
 

@@ -5,11 +5,12 @@ import {deleteResultFollowUps} from '#modules/compliance'
 import {type Disposable, wipeServiceData} from '#services/disposal'
 import {parseMatterNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
+import {thai} from '../notification/notification.ts'
 import {permitRequests} from '../permission/permission.store.ts'
 import {permitRequestSubject} from '../permission/permission.ts'
-import {thai} from '../telling/telling.ts'
 
-const selectUndestroyedRequests = (db: Reader, ability: Ability) => permitRequests.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedRequests = (db: Reader, ability: Ability) =>
+  permitRequests.all(db, ability).where('destroyedOn', 'is', null)
 
 export const disposablePermitRequests: Disposable = {
   subject: permitRequestSubject,

@@ -10,19 +10,19 @@ import {problemAt} from '#web/fields'
 import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
 import {parseConcernAnswer} from '../concern/concern.form.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
-import {syncLinksWithReceipt} from '../link/follow.ts'
 import {listLinksByOrigin} from '../link/link.store.ts'
+import {syncLinksWithReceipt} from '../link/sync.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
-import {addMatterNote, createMatter, buildMatterSearchText} from '../matter/matter.actions.ts'
+import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
 import {isMatterNumberTaken, matters, nextMatterNumber} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {linkMatterToOuting} from '../mobile/outing.actions.ts'
-import {backdateMatterClassification} from '../report/standing.store.ts'
-import type {MatterCorrectionInput, NewMatterInput, MatterInput} from './entry.fields.ts'
-import {findMatterBySubmission, matterEntries, findMatterIdByReceiptHash} from './entry.store.ts'
-import {buildPetitioner, validatePetitioner, parsePlaceKey, calculateOfflineReceiptDate} from './entry.ts'
+import {backdateMatterClassification} from '../report/timeline.store.ts'
+import type {MatterCorrectionInput, MatterInput, NewMatterInput} from './entry.fields.ts'
+import {findMatterBySubmission, findMatterIdByReceiptHash, matterEntries} from './entry.store.ts'
+import {buildPetitioner, calculateOfflineReceiptDate, parsePlaceKey, validatePetitioner} from './entry.ts'
 
 type Keys = Pick<Deps, 'keys'>
 
@@ -105,7 +105,11 @@ export async function enterMatter(
   await lockProvince(db, unitId)
   const code = input.code ?? newReceiptCode()
   const existing = key && (await findMatterBySubmission(db, key))
-  if (existing) return {matter: existing, code: (await findMatterIdByReceiptHash(db, receiptHash(keys, code))) === existing.id ? code : null}
+  if (existing)
+    return {
+      matter: existing,
+      code: (await findMatterIdByReceiptHash(db, receiptHash(keys, code))) === existing.id ? code : null,
+    }
 
   const {aboutId, concerns, problems} = await validateNewMatter(tx, {keys}, unitId, input)
   if (problems.length > 0) throw invalid(problems)
@@ -125,7 +129,11 @@ export async function enterMatter(
 /**
  * Validates a changed receipt date, which must not be later than the matter's first notification, referrals or closing.
  */
-async function validateChangedReceiptDate(db: Reader, {id, toldOn, closedOn}: MatterTable, day: string | null | undefined) {
+async function validateChangedReceiptDate(
+  db: Reader,
+  {id, toldOn, closedOn}: MatterTable,
+  day: string | null | undefined,
+) {
   if (day === null) return [problemAt('receivedOn', 'form.required')]
   if (day === undefined) return []
   const sentOn = (await listLinksByOrigin(db, id)).map((link) => link.sentOn)
@@ -138,7 +146,12 @@ async function validateChangedReceiptDate(db: Reader, {id, toldOn, closedOn}: Ma
  * Determines and validates the number of a corrected matter. Numbers run per fiscal year, so a matter that moves to
  * another year gets that year's next number, unless a number was entered.
  */
-async function resolveCorrectedNumber(db: Reader, matter: MatterTable, day: Day, {newNumber, reason}: Partial<MatterCorrectionInput>) {
+async function resolveCorrectedNumber(
+  db: Reader,
+  matter: MatterTable,
+  day: Day,
+  {newNumber, reason}: Partial<MatterCorrectionInput>,
+) {
   const {unitId} = matter
   const fiscalYear = day === matter.receivedOn ? matter.fiscalYear : fiscalYearOf(day)
   const number =
@@ -164,7 +177,9 @@ export async function validateMatterCorrection(
   const {aboutId, problems} = await resolveEarlierMatter(db, ability, input, matter.id)
   const day = input.receivedOn
   const wrongDay =
-    day === matter.receivedOn ? [] : [...validateReceiptDate(day, today), ...(await validateChangedReceiptDate(db, matter, day))]
+    day === matter.receivedOn
+      ? []
+      : [...validateReceiptDate(day, today), ...(await validateChangedReceiptDate(db, matter, day))]
   const receivedOn = day && wrongDay.length === 0 ? day : matter.receivedOn
   const {numbering, problems: wrongNumber} = await resolveCorrectedNumber(db, matter, receivedOn, input)
   return {aboutId, receivedOn, numbering, problems: [...wrongDay.slice(0, 1), ...problems, ...wrongNumber]}
@@ -189,7 +204,13 @@ export async function correctMatter(
   const changes = {...buildMatterColumns(input), aboutId, receivedOn, ...numbering}
   if (!hasChangedFields(matter, changes)) return
   const {reason} = input
-  await matters.change(tx, matter, {...changes, searchText: buildMatterSearchText(changes)}, 'changed', reason ? {reason} : {})
+  await matters.change(
+    tx,
+    matter,
+    {...changes, searchText: buildMatterSearchText(changes)},
+    'changed',
+    reason ? {reason} : {},
+  )
   await backdateMatterClassification(tx, id)
   await syncLinksWithReceipt(tx, matter, receivedOn, hasChangedFields(matter, numbering))
   await barMentionedPeople(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)

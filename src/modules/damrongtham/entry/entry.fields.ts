@@ -10,7 +10,7 @@ import {concernFields} from '../concern/concern.form.ts'
 import {reasonField} from '../desk/matter-form.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterNatures, petitionerKinds, replyChannels} from '../matter/matter.ts'
-import {type MatterChoices, petitionerIdentityFields, parsePlaceKey} from './entry.ts'
+import {type MatterChoices, parsePlaceKey, petitionerIdentityFields} from './entry.ts'
 
 /** Builds an optional select field from a list that the office maintains. */
 export const officeListField = (values: readonly string[]) =>
@@ -58,7 +58,8 @@ export const matterCorrectionFields = {
 }
 export type MatterCorrectionInput = Input<typeof matterCorrectionFields>
 
-const personalFieldOptions = (name: string) => ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
+const personalFieldOptions = (name: string) =>
+  ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
 const hasDigits = (text: string) => arabicDigits(text).replace(/\D/g, '').length >= 3
 
 export const petitionerContactFields = {

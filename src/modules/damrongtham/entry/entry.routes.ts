@@ -5,18 +5,25 @@ import {findRootUnitId} from '#modules/compliance'
 import {receiptHash} from '#services/portal'
 import {type Ctx, callerWithSubmission, field, formGroup, parseQueryParams, type Routes} from '#web'
 import {concernChoices} from '../concern/concern.form.ts'
-import {matterSubpath, hasUnparsedField, matterForms, titleAndButton} from '../desk/matter-form.ts'
-import {searchMattersByPetitioner, findSimilarMatters} from '../list/alike.ts'
+import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
+import {findSimilarMatters, searchMattersByPetitioner} from '../list/similar.ts'
 import {loadCentreLists} from '../lists.ts'
 import {matterConsequences} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
 import {deskPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctMatter, enterMatter, validateMatterCorrection, validateNewMatter} from './entry.actions.ts'
-import {matterCorrectionFields, newMatterFields, buildOfficeListFields, primaryMatterFields} from './entry.fields.ts'
+import {buildOfficeListFields, matterCorrectionFields, newMatterFields, primaryMatterFields} from './entry.fields.ts'
 import {findMatterBySubmission, findMatterIdByReceiptHash} from './entry.store.ts'
-import {similarMattersPath, type MatterChoices, buildMatterChoices, newMatterPath, parsePlaceKey, placeKey} from './entry.ts'
+import {
+  buildMatterChoices,
+  type MatterChoices,
+  newMatterPath,
+  parsePlaceKey,
+  placeKey,
+  similarMattersPath,
+} from './entry.ts'
 import {findMatterTrackingUrl, showMatterReceipt} from './receipt.page.ts'
 
 export function matterEntryRoutes(router: Routes, deps: Deps): void {
@@ -72,15 +79,27 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
       ),
     respond: ({matter, code}, _, ctx) => showMatterReceipt(ctx, deps, matter, code),
   })
-  const partialTextField = field.hidden(z.unknown().transform((typed) => (typeof typed === 'string' ? typed.slice(0, 500) : '')))
+  const partialTextField = field.hidden(
+    z.unknown().transform((typed) => (typeof typed === 'string' ? typed.slice(0, 500) : '')),
+  )
   // While the form is being filled in, suggests earlier matters from the same person or with similar text.
   deskForm('alike', {
     postTo: similarMattersPath,
-    fields: {name: partialTextField, phone: partialTextField, title: partialTextField, what: partialTextField, topic: partialTextField, place: partialTextField},
+    fields: {
+      name: partialTextField,
+      phone: partialTextField,
+      title: partialTextField,
+      what: partialTextField,
+      topic: partialTextField,
+      place: partialTextField,
+    },
     async handle(_, {name, phone, place, ...text}, {ctx: {state}}) {
       const same = await searchMattersByPetitioner(deps, state.caller, {name, phone}, 10)
       const similar = await findSimilarMatters(db, state.caller.ability, {...text, ...parsePlaceKey(place)}, 5)
-      return {same: same.map(createMatterSummariser(state.lang)), similar: similar.map(createMatterSummariser(state.lang))}
+      return {
+        same: same.map(createMatterSummariser(state.lang)),
+        similar: similar.map(createMatterSummariser(state.lang)),
+      }
     },
     respond(found, _, ctx) {
       ctx.body = found

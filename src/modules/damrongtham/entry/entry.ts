@@ -40,7 +40,11 @@ export function buildMatterChoices({channels, topics, importances, places}: Cent
 }
 export type MatterChoices = ReturnType<typeof buildMatterChoices>
 
-type Petitioner = PetitionerIdentity & {petitionerKind: PetitionerKind; replyWay: ReplyChannel | null; mayShare: boolean}
+type Petitioner = PetitionerIdentity & {
+  petitionerKind: PetitionerKind
+  replyWay: ReplyChannel | null
+  mayShare: boolean
+}
 
 /** Checks the petitioner's details for contradictions. A field that failed to parse is undefined. */
 export function validatePetitioner({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {

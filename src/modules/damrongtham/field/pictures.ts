@@ -2,7 +2,7 @@
 // displayed only on request.
 
 import type {Deps, Tx} from '#core'
-import {attachUploads, validateUploads, filesOfRecord, removeFile, type FileView} from '#services/files'
+import {attachUploads, type FileView, filesOfRecord, removeFile, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {field, type Input} from '#web'
 import {idCheckboxesField} from '../desk/matter-form.ts'

@@ -69,7 +69,13 @@ export const visitWithdrawal = siteVisits.withdrawal({
   parent: lockEditableMatter,
   version: 'none',
   async apply(tx, visit, {reason}: ReasonOnlyInput, {deps, parent: matter}) {
-    await saveFormerTextAsNote(tx, deps, matter, describeVisit(visit), await filesOfRecord(tx.db, visitSubject, visit.id))
+    await saveFormerTextAsNote(
+      tx,
+      deps,
+      matter,
+      describeVisit(visit),
+      await filesOfRecord(tx.db, visitSubject, visit.id),
+    )
     await siteVisits.remove(tx, visit, 'entry-withdrawn', {unitId: matter.unitId, reason})
   },
 })

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {listFileViews, listFileViewsByRecord, type FileView} from '#services/files'
+import {type FileView, listFileViews, listFileViewsByRecord} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
@@ -15,12 +15,12 @@ import {
 } from '#web'
 import {problemAt} from '#web/fields'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
+import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
-import {requireMatter} from '../matter/opened.ts'
 import type {MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {validatePictures, buildPictureList, pictureWidgets} from './pictures.ts'
+import {buildPictureList, pictureWidgets, validatePictures} from './pictures.ts'
 import {
   maxVisitPlaceLength,
   recordVisit,
@@ -88,7 +88,11 @@ export function visitRoutes(router: Routes, deps: Deps): void {
 async function loadVisitWithFiles(ctx: Ctx, deps: Deps, matterId: string) {
   const all = await listSiteVisits(deps.db, matterId)
   const visit = orNotFound(all.find(({id}) => id === ctx.params.visit))
-  return {visit, nth: all.indexOf(visit) + 1, files: await listFileViews(deps, visitSubject, visit.id, translatorFor(ctx))}
+  return {
+    visit,
+    nth: all.indexOf(visit) + 1,
+    files: await listFileViews(deps, visitSubject, visit.id, translatorFor(ctx)),
+  }
 }
 
 /** Validates that the visit date is between the matter's receipt date and today. */

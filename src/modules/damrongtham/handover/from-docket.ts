@@ -2,19 +2,19 @@
 // belongs to the centre.
 
 import {canSome, type Deps, type Tx} from '#core'
-import {listDocketUpdatesForCentre, extractDocketForCentre} from '#modules/integrity'
+import {extractDocketForCentre, listDocketUpdatesForCentre} from '#modules/integrity'
 import {findAccountActor} from '#services/accounts'
 import {attachUploads, readFilesAsUploads} from '#services/files'
 import type {Day} from '#thai'
 import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
 import {buildPersonBar} from '../concern/concern.ts'
-import {addMatterNote, createMatter, buildMatterSearchText} from '../matter/matter.actions.ts'
-import {matters, loadPetitioner, petitioners} from '../matter/matter.store.ts'
+import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
+import {loadPetitioner, matters, petitioners} from '../matter/matter.store.ts'
 import {matterSubject, type ReplyChannel} from '../matter/matter.ts'
 import {encryptPetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {updateMatterTimelines} from '../report/standing.store.ts'
-import {thai} from '../telling/telling.ts'
+import {thai} from '../notification/notification.ts'
+import {updateMatterTimelines} from '../report/timeline.store.ts'
 import {handovers, listDocketHandovers} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
 
@@ -43,7 +43,12 @@ const anonymousComplainant = {id: null, identity: null, wantsSecrecy: false, rec
  * Transfers a docket to the centre as one matter per complainant, with the later matters joined to the first. A matter
  * that the centre had handed over keeps its number.
  */
-async function transferDocketToCentre(tx: Tx, deps: Deps, docketId: string, docketHandovers: HandoverTable[]): Promise<void> {
+async function transferDocketToCentre(
+  tx: Tx,
+  deps: Deps,
+  docketId: string,
+  docketHandovers: HandoverTable[],
+): Promise<void> {
   const part = await extractDocketForCentre(tx, deps, docketId)
   const readers = await filterMatterReaders(tx, deps, part.barred)
   const isWithheld = readers.length > 0
@@ -55,7 +60,9 @@ async function transferDocketToCentre(tx: Tx, deps: Deps, docketId: string, dock
   let first: MatterTable | undefined
   for (const complainant of part.complainants.length > 0 ? part.complainants : [anonymousComplainant]) {
     const handover = docketHandovers.find(({complainantId}) => complainantId === complainant.id)
-    const matter = handover ? await matters.locked(tx, handover.matterId, null) : await createMatterFromDocket(tx, deps, part, title)
+    const matter = handover
+      ? await matters.locked(tx, handover.matterId, null)
+      : await createMatterFromDocket(tx, deps, part, title)
     // A complainant who asked HR for confidentiality stays anonymous to the centre, unless the matter came from the
     // centre.
     const identity = complainant.wantsSecrecy && !handover ? null : complainant.identity
@@ -74,7 +81,8 @@ async function transferDocketToCentre(tx: Tx, deps: Deps, docketId: string, dock
   const text = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
   await addMatterNote(tx, deps, first, {kind: 'note', onDay: part.sentOn, words: text})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
-  for await (const file of readFilesAsUploads({db: tx.db, keys: deps.keys}, part.files)) await attachUploads(tx, [file], owner)
+  for await (const file of readFilesAsUploads({db: tx.db, keys: deps.keys}, part.files))
+    await attachUploads(tx, [file], owner)
 }
 
 async function createMatterFromDocket(tx: Tx, deps: Deps, part: DocketExtract, title: string): Promise<MatterTable> {

@@ -1,27 +1,31 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, pluckIds, invalid} from '#lib'
-import {complaintCategories, type HandedOverMatter, lineOfCommand, createDocketFromHandover} from '#modules/integrity'
-import {filesOfRecord, filesOfRecords, removeFile, readFilesAsUploads} from '#services/files'
+import {conflict, invalid, pluckIds} from '#lib'
+import {complaintCategories, createDocketFromHandover, type HandedOverMatter, lineOfCommand} from '#modules/integrity'
+import {filesOfRecord, filesOfRecords, readFilesAsUploads, removeFile} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {isConfirmedBar} from '../concern/concern.actions.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {findDispute} from '../consumer/consumer.store.ts'
 import {actDayField} from '../desk/matter-form.ts'
-import {siteVisits, listSiteVisits} from '../field/visit.store.ts'
+import {listSiteVisits, siteVisits} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
-import {listMatterFiles} from '../hiding/hiding.actions.ts'
 import {eraseLetterContent, letterSubjectIds, listSignedLetterOriginals} from '../letters/letters.store.ts'
 import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
-import {matters, matterNotes, listMatterNotes, loadPetitioner, petitioners} from '../matter/matter.store.ts'
-import {matterResponseDates, matterNumber} from '../matter/matter.ts'
+import {listMatterNotes, loadPetitioner, matterNotes, matters, petitioners} from '../matter/matter.store.ts'
+import {matterNumber, matterResponseDates} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {outingMatters, findMatterOuting} from '../mobile/outing.store.ts'
-import {validateMatterActDate} from '../report/standing.store.ts'
-import {listJoinedMatters, petitionerNotifications, listPetitionerNotifications} from '../telling/telling.store.ts'
-import {thai} from '../telling/telling.ts'
+import {findMatterOuting, outingMatters} from '../mobile/outing.store.ts'
+import {
+  listJoinedMatters,
+  listPetitionerNotifications,
+  petitionerNotifications,
+} from '../notification/notification.store.ts'
+import {thai} from '../notification/notification.ts'
+import {listMatterFiles} from '../redaction/redaction.actions.ts'
+import {validateMatterActDate} from '../report/timeline.store.ts'
 import {handovers} from './handover.store.ts'
 import {canHandOverMatter} from './handover.ts'
 
@@ -61,7 +65,12 @@ const erasedMatterColumns = {
  * Hands a matter, and the matters joined to it, over to HR as a new docket, and erases their content at the centre.
  * @throws Refusal not-found; forbidden; conflict
  */
-export async function handOverMatter(tx: Tx, deps: Deps, id: string, {version, ...input}: HandoverInput): Promise<void> {
+export async function handOverMatter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, ...input}: HandoverInput,
+): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   if (!canHandOverMatter(matter)) throw conflict('handover.problem.notNow')
   const all = [await loadHandoverContent(tx, deps, matter)]
@@ -89,7 +98,8 @@ export async function handOverMatter(tx: Tx, deps: Deps, id: string, {version, .
     await eraseLetterContent(tx.db, await letterSubjectIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
     // The letters of these notifications stay in the archive, where no page shows them, until the matter is destroyed.
-    for (const telling of await listPetitionerNotifications(tx.db, [row.id])) await petitionerNotifications.remove(tx, telling, 'emptied')
+    for (const telling of await listPetitionerNotifications(tx.db, [row.id]))
+      await petitionerNotifications.remove(tx, telling, 'emptied')
     for (const note of written) await matterNotes.remove(tx, note, 'emptied')
     for (const visit of await listSiteVisits(tx.db, row.id)) await siteVisits.remove(tx, visit, 'emptied')
     const outing = await findMatterOuting(tx.db, row.id)

@@ -5,9 +5,9 @@ import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
-import {matterCrumbs, matterNumber, matterPath, matterSubject, matterStateBadge} from '../matter/matter.ts'
-import {validateMatterActDate} from '../report/standing.store.ts'
-import {thai} from '../telling/telling.ts'
+import {matterCrumbs, matterNumber, matterPath, matterStateBadge, matterSubject} from '../matter/matter.ts'
+import {thai} from '../notification/notification.ts'
+import {validateMatterActDate} from '../report/timeline.store.ts'
 import {handOverMatter, handoverFields} from './handover.actions.ts'
 import {findHandedOverMatter} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
@@ -34,7 +34,9 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
  * accused.
  */
 async function findForCentreStaff({state: {caller}, params}: Ctx, {db}: Deps) {
-  return canSome(caller.ability, 'edit', matterSubject) ? findHandedOverMatter(db, caller.ability, String(params.id)) : undefined
+  return canSome(caller.ability, 'edit', matterSubject)
+    ? findHandedOverMatter(db, caller.ability, String(params.id))
+    : undefined
 }
 
 /**

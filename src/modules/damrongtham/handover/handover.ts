@@ -32,4 +32,5 @@ export const handoverPath = (matterId: string): string => `${matterPath(matterId
  * Whether a matter can be handed over to HR. A referral that is with an agency, or whose answer is unchecked, must be
  * finished first.
  */
-export const canHandOverMatter = ({state}: Pick<MatterTable, 'state'>): boolean => ['new', 'ours', 'checked'].includes(state)
+export const canHandOverMatter = ({state}: Pick<MatterTable, 'state'>): boolean =>
+  ['new', 'ours', 'checked'].includes(state)

@@ -1,26 +1,26 @@
 // Joins several matters about the same problem to one leading matter, which is then processed for all of them. A joined
 // matter never leads other matters, so there are no chains or cycles.
 import type {Reader, Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, type Keys, type Problem} from '#lib'
+import {conflict, invalid, invalidField, type Keys, type Problem, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {cleanText, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {addMatterBars} from '../concern/concern.actions.ts'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {disputeIds} from '../consumer/consumer.store.ts'
-import {serviceLinks, listMatterLinks} from '../link/link.store.ts'
+import {listMatterLinks, serviceLinks} from '../link/link.store.ts'
 import {isDraftLink} from '../link/link.ts'
 import {refreshMatterState} from '../link/lock.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
-import {matters, listMatterNotes} from '../matter/matter.store.ts'
+import {listMatterNotes, matters} from '../matter/matter.store.ts'
 import {isMatterOpen, type MatterState, matterNumber} from '../matter/matter.ts'
 import {isSamePetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {voidMatterResults} from '../notification/notification.actions.ts'
+import {findResultNotification} from '../notification/notification.store.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {updateMatterTimelines, validateMatterActDate} from '../report/standing.store.ts'
-import {voidMatterResults} from '../telling/telling.actions.ts'
-import {findResultNotification} from '../telling/telling.store.ts'
+import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
 import {listVisibleJoinedMatters, listVisibleMattersByIds} from './joining.store.ts'
 
 /**
@@ -45,13 +45,18 @@ export const acceptsJoinedMatters = async (db: Reader, matter: MatterTable): Pro
  * Validates the matters that were ticked or entered by number, and returns the IDs to join.
  * @throws Refusal invalid
  */
-async function resolveMattersToJoin({db, ability, today}: Tx, main: MatterTable, chosen: JoinSelection): Promise<string[]> {
+async function resolveMattersToJoin(
+  {db, ability, today}: Tx,
+  main: MatterTable,
+  chosen: JoinSelection,
+): Promise<string[]> {
   const ticked = chosen.ids
   const typed = cleanText((chosen.numbers ?? '').replace(/\s*\/\s*/g, '/').replace(/[\s,;]+/g, ' '))
     .split(' ')
     .filter(Boolean)
   if (ticked.length + typed.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
-  if (ticked.length + typed.length > maxJoinedMatters) throw invalidField('numbers', 'form.tooMany', {max: maxJoinedMatters})
+  if (ticked.length + typed.length > maxJoinedMatters)
+    throw invalidField('numbers', 'form.tooMany', {max: maxJoinedMatters})
   const numbers = typed.flatMap((text) => parseMatterNumber(text) ?? [])
   const byNumber = numbers.length > 0 ? await listMattersByNumber(db, ability, numbers) : []
   const all = [...byNumber, ...(await listVisibleMattersByIds(db, ability, ticked))]
@@ -69,7 +74,10 @@ async function resolveMattersToJoin({db, ability, today}: Tx, main: MatterTable,
       typed.filter((text) => !isFound(parseMatterNumber(text))),
     ),
     ...numberProblems('notJoinable', fresh.filter((row) => !isMatterJoinable(row)).map(matterNumber)),
-    ...numberProblems('hasDispute', fresh.filter((row) => isMatterJoinable(row) && disputes.has(row.id)).map(matterNumber)),
+    ...numberProblems(
+      'hasDispute',
+      fresh.filter((row) => isMatterJoinable(row) && disputes.has(row.id)).map(matterNumber),
+    ),
   ]
   for (const matter of [main, ...fresh])
     if (!problems.some(({field}) => field === 'joinedOn'))
@@ -135,7 +143,6 @@ export async function detachJoinedMatter(
   await voidMatterResults(tx, matter.id)
   await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }
-
 
 /**
  * When a petitioner withdraws a leading matter, makes the earliest joined matter of another petitioner the new lead.

@@ -2,14 +2,22 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {type Ctx, field, type Routes} from '#web'
-import {actDayField, matterSubpath, hasUnparsedField, matterForms, reasonField, idCheckboxesField, titleAndButton} from '../desk/matter-form.ts'
-import {findSimilarMatters} from '../list/alike.ts'
+import {
+  actDayField,
+  hasUnparsedField,
+  idCheckboxesField,
+  matterForms,
+  matterSubpath,
+  reasonField,
+  titleAndButton,
+} from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {listMattersByBlindIndex} from '../list/list.store.ts'
+import {findSimilarMatters} from '../list/similar.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {validateMatterActDate} from '../report/standing.store.ts'
-import {joinMatters, isMatterJoinable, maxJoinedMatters, separateMatter} from './joining.actions.ts'
+import {validateMatterActDate} from '../report/timeline.store.ts'
+import {isMatterJoinable, joinMatters, maxJoinedMatters, separateMatter} from './joining.actions.ts'
 
 export function matterJoiningRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'desk')
@@ -63,5 +71,9 @@ async function listJoinCandidates({state: {caller, lang}}: Ctx, {db}: Deps, matt
   return [...new Map([...samePetitioner, ...similar].map((row) => [row.id, row])).values()]
     .filter((row) => row.id !== matter.id && isMatterJoinable(row))
     .slice(0, maxJoinedMatters)
-    .map((row) => ({...createMatterSummariser(lang)(row), isHis: samePetitionerIds.has(row.id), isSimilar: similarIds.has(row.id)}))
+    .map((row) => ({
+      ...createMatterSummariser(lang)(row),
+      isHis: samePetitionerIds.has(row.id),
+      isSimilar: similarIds.has(row.id),
+    }))
 }

@@ -28,7 +28,11 @@ export async function listJoinedMatterAdditions(db: Reader, ability: Ability, id
 }
 
 /** Returns the ID of the matter's latest event with one of these verbs. Event IDs sort chronologically. */
-export async function findLastMatterEventId(db: Reader, matterId: string, verbs: readonly string[]): Promise<string | null> {
+export async function findLastMatterEventId(
+  db: Reader,
+  matterId: string,
+  verbs: readonly string[],
+): Promise<string | null> {
   const types = verbs.map((verb) => `damrongtham.matter.${verb}`)
   const last = await db
     .selectFrom('event')

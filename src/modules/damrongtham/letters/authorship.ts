@@ -2,13 +2,13 @@
 import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden} from '#lib'
 import type {Authorship} from '#services/documents'
-import {matters, loadPetitioner} from '../matter/matter.store.ts'
+import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {revealWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {hasRevealedPetitioner, listPetitionerRevealers} from '../notification/notification.store.ts'
 import {validateAnonymousWording} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {hasRevealedPetitioner, listPetitionerRevealers} from '../telling/telling.store.ts'
 import {hasMatterRedactions} from './letters.store.ts'
 
 const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTable): Promise<boolean> =>

@@ -1,7 +1,7 @@
 // Calculates the deadlines of a referral (Service Link letter) from the parameters of its compliance rules.
 
 import type {Deps, Reader} from '#core'
-import {requireDueDate, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
 export const linkRules = {

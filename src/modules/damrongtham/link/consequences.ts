@@ -3,7 +3,7 @@ import type {Consequence} from '#web'
 import {dayConsequence} from '../matter/consequences.ts'
 import {matterStateBadge} from '../matter/matter.ts'
 import {matterById} from '../tell/tell.store.ts'
-import {listLinkEntries, linkById} from './link.store.ts'
+import {linkById, listLinkEntries} from './link.store.ts'
 
 /**
  * Lists a referral's derived values for the preview of a correction. Only the centre's staff (`isInside`) also see the

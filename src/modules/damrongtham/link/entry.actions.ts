@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
-import {correctSignedDay, listRecordDecisions, findPaperApprovalStep} from '#services/approvals'
+import {correctSignedDay, findPaperApprovalStep, listRecordDecisions} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {listPaperEntries} from '#services/from-paper'
@@ -10,20 +10,27 @@ import {savePictures} from '../field/pictures.ts'
 import {saveFormerTextAsNote} from '../matter/matter.actions.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
+import {thai} from '../notification/notification.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {thai} from '../telling/telling.ts'
 import {loadLinkDeadlines} from './clock.ts'
-import {buildSentLinkColumns, deriveLinkChanges, deriveLinkProgress} from './course.ts'
-import {linkActs, linkEntryPermissions, validateLinkEntry, isLinkAct, isRecordedForAgency, canRecordLinkAct} from './entry.ts'
-import {reassignClosedAgencyLinks} from './follow.ts'
+import {
+  canRecordLinkAct,
+  isLinkAct,
+  isRecordedForAgency,
+  linkActs,
+  linkEntryPermissions,
+  validateLinkEntry,
+} from './entry.ts'
 import {linkLetterTemplate} from './letter.paper.ts'
 import {listRecipientAgencies, resolveLinkRecipient} from './letter.ts'
-import type {LinkEntryInput, LinkEntryCorrectionInput} from './link.fields.ts'
-import {linkEntries, listLinkEntries, serviceLinks, listMatterLinks, loadOriginMatter} from './link.store.ts'
-import {linkEntrySubject, isImportedLink, isActiveLink, isSameRecipient, linkSubject} from './link.ts'
+import type {LinkEntryCorrectionInput, LinkEntryInput} from './link.fields.ts'
+import {linkEntries, listLinkEntries, listMatterLinks, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {isActiveLink, isImportedLink, isSameRecipient, linkEntrySubject, linkSubject} from './link.ts'
 import {addLinkEntry, lockLink, recallPendingLetter, refreshMatterState} from './lock.ts'
+import {buildSentLinkColumns, deriveLinkChanges, deriveLinkProgress} from './progress.ts'
 import {linkRemarksPolicy} from './remarks.ts'
+import {reassignClosedAgencyLinks} from './sync.ts'
 import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
 /**
@@ -42,11 +49,14 @@ export async function recordLinkAct(
   if (!canRecordLinkAct(tx.ability, act, link)) throw forbidden()
   if (!act.when(link, await loadOriginMatter(tx.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
-  const right = name === 'not-ours' ? resolveLinkRecipient(await listRecipientAgencies(tx.db, link.unitId, tx.today), input) : null
+  const right =
+    name === 'not-ours' ? resolveLinkRecipient(await listRecipientAgencies(tx.db, link.unitId, tx.today), input) : null
   // Only the centre's text is checked for petitioners' names. Rejecting an agency's text would let the agency test
   // guessed names.
   const isForAgency = act.by === 'edit' && !act.inner
-  const unknown = isForAgency ? (await listJoinedPetitioners(tx.db, deps.keys, matter)).filter(isProtectedPetitioner) : []
+  const unknown = isForAgency
+    ? (await listJoinedPetitioners(tx.db, deps.keys, matter)).filter(isProtectedPetitioner)
+    : []
   const problems = [
     ...validateLinkEntry(name, link, input, tx.today),
     ...(right?.problems ?? []),
@@ -77,7 +87,6 @@ export async function recordLinkAct(
   if (name === 'more') await reassignClosedAgencyLinks(tx)
 }
 
-
 type LockedLink = Awaited<ReturnType<typeof lockLink>>
 
 async function lockUnchangedLink(tx: Tx, id: string, version: number | null): Promise<LockedLink> {
@@ -86,7 +95,12 @@ async function lockUnchangedLink(tx: Tx, id: string, version: number | null): Pr
   return locked
 }
 
-async function assertCanChangeEntry({db, ability}: Tx, action: 'correct' | 'withdraw', link: LinkTable, entry: LinkEntryTable) {
+async function assertCanChangeEntry(
+  {db, ability}: Tx,
+  action: 'correct' | 'withdraw',
+  link: LinkTable,
+  entry: LinkEntryTable,
+) {
   if (!linkEntryPermissions(ability, link, entry, await listLinkEntries(db, [link.id]))[action]) throw forbidden()
 }
 
@@ -117,7 +131,10 @@ export async function recomputeLink(tx: Tx, deps: Deps, id: string, reason?: str
   for (const entry of lapsed) await removeEntry(tx, deps, {link, matter}, entry, reason)
   if (link.state === 'passed-on' && course.state === 'not-ours') course.state = 'passed-on'
   const isRevived = isActiveLink(course) && !isActiveLink(link) && isMatterOpen(matter)
-  if (isRevived && (await listMatterLinks(tx.db, matter.id)).some((other) => isActiveLink(other) && isSameRecipient(other, link)))
+  if (
+    isRevived &&
+    (await listMatterLinks(tx.db, matter.id)).some((other) => isActiveLink(other) && isSameRecipient(other, link))
+  )
     throw conflict('centreCorrection.problem.twice')
   await serviceLinks.change(tx, link, {...course, ...(isRevived && {past: 0})}, 'recomputed')
   if (isActiveLink(course) && !isMatterOpen(matter))
@@ -138,7 +155,9 @@ export const linkEntryWithdrawal = linkEntries.withdrawal({
     if (entry.kind.startsWith('matter-') && !isMatterOpen(matter)) throw conflict('centreCorrection.problem.closed')
     await removeEntry(tx, deps, {link, matter}, entry, reason)
     if (entry.kind === 'disclosed')
-      await serviceLinks.change(tx, link, {informant: 'blank', ...(await recallPendingLetter(tx, link))}, 'corrected', {reason})
+      await serviceLinks.change(tx, link, {informant: 'blank', ...(await recallPendingLetter(tx, link))}, 'corrected', {
+        reason,
+      })
     await recomputeLink(tx, deps, link.id, reason)
   },
 })

@@ -5,7 +5,7 @@ import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {MatterTable} from '../matter/tables.ts'
 import type {LinkEntryInput} from './link.fields.ts'
-import {isActiveLink, isLinkWithAgency, linkSubject, canNamePetitioner, disclosesInformant} from './link.ts'
+import {canNamePetitioner, disclosesInformant, isActiveLink, isLinkWithAgency, linkSubject} from './link.ts'
 import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
 export type LinkAct = {
@@ -29,7 +29,12 @@ export const linkActs: Record<LinkActName, LinkAct> = {
   accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional', isDated: true},
   more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required', isDated: true},
   reminded: {by: 'edit', when: isLinkWithAgency, words: 'required', inner: true, isDated: true},
-  ended: {by: 'edit', when: (link) => isActiveLink(link) && link.state !== 'answered', words: 'required', isDated: true},
+  ended: {
+    by: 'edit',
+    when: (link) => isActiveLink(link) && link.state !== 'answered',
+    words: 'required',
+    isDated: true,
+  },
   disclosed: {
     by: 'settle',
     when: (link, origin) => isLinkWithAgency(link) && canNamePetitioner(origin) && !disclosesInformant(link, origin),
@@ -59,7 +64,12 @@ export const isLinkAct = (kind: string): kind is LinkActName => kind in linkActs
  * recorded, and an agency only until the centre has reviewed its answer. The centre may withdraw the entries of either
  * side. Reveals of the informant, numbered reminders and agency mergers cannot be changed.
  */
-export function linkEntryPermissions(ability: Ability, link: LinkTable, entry: LinkEntryTable, all: readonly LinkEntryTable[]) {
+export function linkEntryPermissions(
+  ability: Ability,
+  link: LinkTable,
+  entry: LinkEntryTable,
+  all: readonly LinkEntryTable[],
+) {
   const {kind, onPaper} = entry
   const isCentre = can(ability, 'edit', linkSubject, link)
   if (!isLinkAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}

@@ -6,15 +6,15 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {thai} from '../telling/telling.ts'
+import {thai} from '../notification/notification.ts'
 import {loadLinkDeadlines} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
-import {buildSentLinkColumns} from './course.ts'
 import {recomputeLink} from './entry.actions.ts'
-import {loadAgencyHeadTitle, isExemptFromOrders} from './letter.ts'
-import {listLinkEntries, linkById, serviceLinks} from './link.store.ts'
+import {isExemptFromOrders, loadAgencyHeadTitle} from './letter.ts'
+import {linkById, listLinkEntries, serviceLinks} from './link.store.ts'
 import {linkSubject} from './link.ts'
 import {addLinkEntry, lockLink, refreshMatterState} from './lock.ts'
+import {buildSentLinkColumns} from './progress.ts'
 import type {LinkTable} from './tables.ts'
 
 type ImportedLetter = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
@@ -24,11 +24,18 @@ type ImportedLetter = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day;
  * and no one has checked that text for names.
  * @returns the referral's ID
  */
-export async function recordImportedLink(tx: Tx, deps: Deps, matter: MatterTable, earlier: ImportedLetter): Promise<string> {
+export async function recordImportedLink(
+  tx: Tx,
+  deps: Deps,
+  matter: MatterTable,
+  earlier: ImportedLetter,
+): Promise<string> {
   const {id: matterId, unitId} = matter
   const {agencyId, agencyName, sentOn, letter} = earlier
   const addressee = agencyId ? await loadAgencyHeadTitle(deps, tx.db, agencyId) : agencyName
-  const exempt = Number(isExemptFromOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`))
+  const exempt = Number(
+    isExemptFromOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`),
+  )
   const row = {
     ...earlier,
     ...buildSentLinkColumns(sentOn, await loadLinkDeadlines(deps, tx.db)),

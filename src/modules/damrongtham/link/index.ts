@@ -3,10 +3,10 @@
 import {canSome, type Listener} from '#core'
 import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
-import {reassignClosedAgencyLinks, syncLinksWithMatters} from './follow.ts'
 import {linkLetterPanel} from './link.page.ts'
 import {linkDocumentType, linkSubject, linksPath} from './link.ts'
 import {remindAgenciesNightly} from './remind.ts'
+import {reassignClosedAgencyLinks, syncLinksWithMatters} from './sync.ts'
 import {hasReadableLink} from './tasks.store.ts'
 
 export {linkRecords} from './link.store.ts'

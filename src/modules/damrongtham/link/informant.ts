@@ -3,7 +3,7 @@ import {type Caller, can, type Deps} from '#core'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
 import {listLinkEntries, loadOriginMatter} from './link.store.ts'
-import {linkSubject, disclosesInformant} from './link.ts'
+import {disclosesInformant, linkSubject} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 export const informantFieldNames = ['name', 'address', 'phone', 'email'] as const

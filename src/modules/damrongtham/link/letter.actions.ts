@@ -1,27 +1,36 @@
 import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
-import {conflict, pluckIds, invalid, type Keys, type Problem, Refusal} from '#lib'
+import {conflict, invalid, type Keys, type Problem, pluckIds, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {invalidateAllAbilities} from '#services/accounts'
 import {type ApprovalResult, submitForApproval, withdrawRequest} from '#services/approvals'
-import {cleanUploads, readFileName, filesOfRecord, removeFile, storeFile, readFilesAsUploads} from '#services/files'
+import {cleanUploads, filesOfRecord, readFileName, readFilesAsUploads, removeFile, storeFile} from '#services/files'
 import {letterPrefix, readSetting} from '#services/settings'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {problemAt} from '#web/fields'
-import {listMatterFiles} from '../hiding/hiding.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {listJoinedMatters, listMatterNotesByKind} from '../notification/notification.store.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {listJoinedMatters, listMatterNotesByKind} from '../telling/telling.store.ts'
+import {listMatterFiles} from '../redaction/redaction.actions.ts'
 import {loadLinkDeadlines} from './clock.ts'
-import {buildSentLinkColumns} from './course.ts'
-import {reassignClosedAgencyLinks} from './follow.ts'
-import {listRecipientAgencies, resolveLinkRecipient, loadAgencyHeadTitle, isExemptFromOrders} from './letter.ts'
+import {isExemptFromOrders, listRecipientAgencies, loadAgencyHeadTitle, resolveLinkRecipient} from './letter.ts'
 import type {LinkLetterInput} from './link.fields.ts'
-import {serviceLinks, listMatterLinks, nextLinkNumber, loadOriginMatter} from './link.store.ts'
-import {linkEnclosureSubject, isDraftLink, isActiveLink, isSameRecipient, canReferMatter, linkDocumentType, linkSubject, canNamePetitioner} from './link.ts'
+import {listMatterLinks, loadOriginMatter, nextLinkNumber, serviceLinks} from './link.store.ts'
+import {
+  canNamePetitioner,
+  canReferMatter,
+  isActiveLink,
+  isDraftLink,
+  isSameRecipient,
+  linkDocumentType,
+  linkEnclosureSubject,
+  linkSubject,
+} from './link.ts'
 import {addLinkEntry, lockLink, refreshMatterState} from './lock.ts'
+import {buildSentLinkColumns} from './progress.ts'
 import {resolveMatterSigner} from './signer.ts'
+import {reassignClosedAgencyLinks} from './sync.ts'
 import type {LinkTable} from './tables.ts'
 
 type LetterContext = {origin: MatterTable; others: LinkTable[]}
@@ -78,9 +87,18 @@ async function buildLetterColumns(tx: Tx, deps: Deps, place: LetterContext, inpu
   const isSame = was !== undefined && isSameRecipient(was, body)
   const typed = was && !isSame && input.addressee === was.addressee ? null : input.addressee
   const addressee = typed ?? (agency ? await loadAgencyHeadTitle(deps, tx.db, agency.id) : body.agencyName)
-  const exempt = isExemptFromOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${body.agencyName} ${addressee}`)
+  const exempt = isExemptFromOrders(
+    await readSetting(tx.db, 'centre.askedOnly', tx.today),
+    `${body.agencyName} ${addressee}`,
+  )
   const isNeeded = input.needed !== null || (isSame && was.informant === 'needed')
-  const informant = !canNamePetitioner(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
+  const informant = !canNamePetitioner(origin)
+    ? 'blank'
+    : origin.mayShare === 1
+      ? 'agreed'
+      : isNeeded
+        ? 'needed'
+        : 'blank'
   const {title, what, spot, soFar, enclosures = null} = input
   // When a matter concerns someone in the province, an outside recipient is a higher authority, so the letter requests
   // instead of ordering.
@@ -101,7 +119,13 @@ async function buildLetterColumns(tx: Tx, deps: Deps, place: LetterContext, inpu
   } as const
 }
 
-async function submitOrSaveDraft(tx: Tx, deps: Deps, id: string, {needed, proposedOn}: LinkLetterInput, copies: Copies): Promise<string> {
+async function submitOrSaveDraft(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {needed, proposedOn}: LinkLetterInput,
+  copies: Copies,
+): Promise<string> {
   await replaceEnclosures(tx, deps, await serviceLinks.locked(tx, id, null), copies)
   const link = await serviceLinks.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed') await addLinkEntry(tx, link, {kind: 'disclosed', words: needed})
@@ -196,7 +220,13 @@ export async function correctLinkLetter(tx: Tx, deps: Deps, id: string, version:
  * Refers a matter that an agency returned as outside its remit to another agency.
  * @returns the new referral's ID
  */
-export async function forwardReturnedLink(tx: Tx, deps: Deps, id: string, version: number, input: LinkLetterInput): Promise<string> {
+export async function forwardReturnedLink(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  version: number,
+  input: LinkLetterInput,
+): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
   const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others: [...others, link]}, input)
   await serviceLinks.change(tx, link, {state: 'passed-on'}, 'passed-on')
@@ -236,12 +266,14 @@ export async function applyLinkLetterDecision(
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
   const sent = buildSentLinkColumns(on, await loadLinkDeadlines(deps, tx.db))
-  const signed = {...(letter ? {letter} : await allocateLetterNumber(tx, link, on)), signature: JSON.stringify(signature)}
+  const signed = {
+    ...(letter ? {letter} : await allocateLetterNumber(tx, link, on)),
+    signature: JSON.stringify(signature),
+  }
   await serviceLinks.change(tx, link, {...sent, ...signed}, 'sent')
   await refreshMatterState(tx, link.matterId)
   await reassignClosedAgencyLinks(tx)
 }
-
 
 /**
  * Lists the files of a matter and its joined matters that can be enclosed with a referral. Sealed files and the files

@@ -3,14 +3,14 @@
 
 import {can, translator} from '#core'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
-import {loadIssuedEnclosure, findLastEditionNumber} from '#services/documents'
+import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
 import {filesOfRecord} from '#services/files'
 import {listMatterBars} from '../concern/concern.store.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {hasRedactedLinkWording} from './hidden.ts'
-import {serviceLinks, loadOriginMatter} from './link.store.ts'
-import {linkEnclosureSubject, isLinkWithAgency, linkDocumentType, linkPath, linkSubject} from './link.ts'
+import {loadOriginMatter, serviceLinks} from './link.store.ts'
+import {isLinkWithAgency, linkDocumentType, linkEnclosureSubject, linkPath, linkSubject} from './link.ts'
+import {hasRedactedLinkWording} from './redaction.ts'
 
 const thai = translator('th')
 

@@ -6,13 +6,13 @@ import {type Caller, type Deps, type Office, type Reader, translator} from '#cor
 import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
-  listRecordDecisions,
   delegatedSignature,
   findOfficeHolderName,
-  formatSignerNameLine,
-  parseFrozenNames,
-  loadOfficeNames,
   formatOfficePosition,
+  formatSignerNameLine,
+  listRecordDecisions,
+  loadOfficeNames,
+  parseFrozenNames,
   type RouteTemplate,
 } from '#services/approvals'
 import {
@@ -21,24 +21,37 @@ import {
   type DocumentTemplate,
   fillModelPassages,
   loadLastEditionModel,
-  redactModelPassages,
+  markWithheld,
   readSignatureLines,
+  redactModelPassages,
   toDocumentView,
   unarchivedDocumentsQuery,
-  markWithheld,
 } from '#services/documents'
-import {bangkokDay, bangkokDateTime, type Day, formatDay} from '#thai'
+import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
 import {listMatterBars, listMatterParties} from '../concern/concern.store.ts'
-import {requireMatterAuthor, listMatterScanReaders} from '../letters/authorship.ts'
+import {listMatterScanReaders, requireMatterAuthor} from '../letters/authorship.ts'
 import {lastWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {loadLinkDeadlines} from './clock.ts'
-import {hasRevealedInformant, loadInformantDetails, informantFieldNames} from './informant.ts'
+import {hasRevealedInformant, informantFieldNames, loadInformantDetails} from './informant.ts'
 import {applyLinkLetterDecision, resubmitLinkLetter} from './letter.actions.ts'
 import {loadAgencyHeadTitle} from './letter.ts'
-import {buildLinkLetterBody, linkWordingKinds, buildLinkReminderBody, buildLinkMemorandumBody} from './letter.wording.ts'
-import {listLinkEntries, linkEntryById, linkById, serviceLinks, loadOriginMatter} from './link.store.ts'
-import {parseEnclosedFileIds, isImportedLink, linkPlaceholderValues, linkDocumentType, linkPath, linkSubject, disclosesInformant} from './link.ts'
+import {
+  buildLinkLetterBody,
+  buildLinkMemorandumBody,
+  buildLinkReminderBody,
+  linkWordingKinds,
+} from './letter.wording.ts'
+import {linkById, linkEntryById, listLinkEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {
+  disclosesInformant,
+  isImportedLink,
+  linkDocumentType,
+  linkPath,
+  linkPlaceholderValues,
+  linkSubject,
+  parseEnclosedFileIds,
+} from './link.ts'
 import {linkRemarksPolicy} from './remarks.ts'
 import {buildMatterSignature, resolveMatterSigner} from './signer.ts'
 import type {LinkTable} from './tables.ts'
@@ -177,7 +190,9 @@ export const linkReminderTemplate: DocumentTemplate = {
       letter,
       date: entry ? longDay(onDay) : null,
       about: markWithheld('title', ''),
-      refersToOffice: (await loadLastEditionModel<{isOfficeLetter?: boolean}>(db, linkDocumentType, link.id))?.isOfficeLetter ?? false,
+      refersToOffice:
+        (await loadLastEditionModel<{isOfficeLetter?: boolean}>(db, linkDocumentType, link.id))?.isOfficeLetter ??
+        false,
       refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn)}`,
       due: longDay(dueOn ?? onDay),
     }
@@ -213,7 +228,10 @@ export async function buildRewordedLinkModel(deps: Deps, template: DocumentTempl
  */
 export async function findRewordedLinkBody(deps: Deps, link: LinkTable) {
   if (isImportedLink(link) || !(await letterWordingId(deps.db, link))) return null
-  const model = redactModelPassages(fillModelPassages(await buildRewordedLinkModel(deps, linkLetterTemplate, link.id), linkPlaceholderValues(link)), () => false)
+  const model = redactModelPassages(
+    fillModelPassages(await buildRewordedLinkModel(deps, linkLetterTemplate, link.id), linkPlaceholderValues(link)),
+    () => false,
+  )
   return 'document' in model ? model.document : null
 }
 
@@ -272,7 +290,11 @@ export const linkApprovalKind: ApprovalKind = {
     const mark = calculateDraftCode(link, letterWording)
     const draftCode = frozen ? frozen.draftCode : mark
     return {
-      ...buildLinkMemorandumBody(link.unitId, {reference, mark, toSign: isSecret ? secret : ordinary}, draftCode === undefined),
+      ...buildLinkMemorandumBody(
+        link.unitId,
+        {reference, mark, toSign: isSecret ? secret : ordinary},
+        draftCode === undefined,
+      ),
       unitId: link.unitId,
       unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
       title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,

@@ -2,28 +2,35 @@
 // another agency.
 
 import {can, type Deps, type Translate} from '#core'
-import {readFileName, formatFileSize} from '#services/files'
+import {formatFileSize, readFileName} from '#services/files'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {hasUnparsedField} from '../desk/matter-form.ts'
+import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {requireMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {correctLinkLetter, listEnclosableFiles, validateLinkLetter, hasUndisclosedPetitioner, forwardReturnedLink, proposeLinkLetter} from './letter.actions.ts'
+import {
+  correctLinkLetter,
+  forwardReturnedLink,
+  hasUndisclosedPetitioner,
+  listEnclosableFiles,
+  proposeLinkLetter,
+  validateLinkLetter,
+} from './letter.actions.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, type LinkLetterInput, linkLetterFields} from './link.fields.ts'
 import {listLinkEntries, listMatterLinks, loadOriginMatter} from './link.store.ts'
 import {
-  parseEnclosedFileIds,
+  canNamePetitioner,
+  canReferMatter,
   isDraftLink,
   isImportedLink,
-  canReferMatter,
   linkPath,
   linkSubject,
-  canNamePetitioner,
   newLinkPath,
+  parseEnclosedFileIds,
 } from './link.ts'
-import {linkCrumbs, requireServiceLink} from './opened.ts'
+import {linkCrumbs, requireServiceLink} from './load.ts'
 import {resolveMatterSigner} from './signer.ts'
 import type {LinkEntryTable, LinkTable} from './tables.ts'
 
@@ -85,7 +92,9 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
     },
     async check(input: Partial<LinkLetterInput>, {origin, link}: LetterFormContext) {
       if (!hasUnparsedField(input)) return []
-      const others = (await listMatterLinks(db, link?.matterId ?? origin.id)).filter(({id}) => name === 'on' || id !== link?.id)
+      const others = (await listMatterLinks(db, link?.matterId ?? origin.id)).filter(
+        ({id}) => name === 'on' || id !== link?.id,
+      )
       const {agencyId = null, outside = null, title = '', what = '', spot = null, namesake} = input
       const letter = {...input, agencyId, outside, title, what, spot, namesake, needed: null}
       return (await validateLinkLetter({db, today: clock.today()}, deps, {origin, others}, letter)).problems
@@ -98,7 +107,9 @@ export function linkLetterRoutes(router: Routes, deps: Deps): void {
     async values({origin}) {
       // A letter to a further agency is prefilled with the text of the previous letter.
       const last = (await listMatterLinks(db, origin.id)).findLast((link) => !isImportedLink(link))
-      return last ? letterTextValues(last) : {title: origin.title, what: origin.what, spot: formatMatterLocation(origin), soFar: 'not-yet'}
+      return last
+        ? letterTextValues(last)
+        : {title: origin.title, what: origin.what, spot: formatMatterLocation(origin), soFar: 'not-yet'}
     },
     run: (tx, {origin}, letter) => proposeLinkLetter(tx, deps, origin.id, letter),
     created: true,

@@ -3,7 +3,7 @@
 import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import type {Day} from '#thai'
 import type {LinkLetterInput} from './link.fields.ts'
 
@@ -29,7 +29,10 @@ export async function loadAgencyHeadTitle(deps: Deps, db: Reader, agencyId: stri
  * Resolves and validates the recipient: the selected agency, or an outside body entered by name. An entered name that
  * matches a registered agency resolves to that agency.
  */
-export function resolveLinkRecipient(agencies: readonly Agency[], {agencyId, outside}: Pick<LinkLetterInput, 'agencyId' | 'outside'>) {
+export function resolveLinkRecipient(
+  agencies: readonly Agency[],
+  {agencyId, outside}: Pick<LinkLetterInput, 'agencyId' | 'outside'>,
+) {
   const agency = agencies.find(({id, name}) => (agencyId === null ? name === outside : id === agencyId))
   const problem = (field: string, key: string): Problem[] => [{field, message: {key}}]
   const problems = [

@@ -32,7 +32,8 @@ export const linkLetterFields = {
  * The input of the referral letter form. `namesake` confirms that a partial match with a petitioner's name in the text
  * refers to someone else or is an ordinary word.
  */
-export type LinkLetterInput = Omit<Input<typeof linkLetterFields>, OptionalLetterField> & Partial<Pick<Input<typeof linkLetterFields>, OptionalLetterField>>
+export type LinkLetterInput = Omit<Input<typeof linkLetterFields>, OptionalLetterField> &
+  Partial<Pick<Input<typeof linkLetterFields>, OptionalLetterField>>
 type OptionalLetterField = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
 
 /** All fields of a referral entry. Each type of entry shows a subset. */

@@ -1,29 +1,35 @@
 import {type Ability, can, type Deps, type Translate, translator} from '#core'
 import {decisionPath} from '#services/approvals'
-import {listFileViews, listFileViewsByRecord, type FileView} from '#services/files'
+import {type FileView, listFileViews, listFileViewsByRecord} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
 import {callout, optionalFact, type PanelLoader} from '#web'
 import type {ActionLink, MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {linkActNames, linkActs, linkEntryPermissions, isRecordedForAgency, canRecordLinkAct} from './entry.ts'
+import {canRecordLinkAct, isRecordedForAgency, linkActNames, linkActs, linkEntryPermissions} from './entry.ts'
 import {findRewordedLinkBody} from './letter.paper.ts'
-import {listLinkEntries, loadLinkApprovalOutcomes, serviceLinks, listMatterLinks, loadOriginMatter} from './link.store.ts'
 import {
-  linkEnclosureSubject,
-  linkEntrySubject,
+  listLinkEntries,
+  listMatterLinks,
+  loadLinkApprovalOutcomes,
+  loadOriginMatter,
+  serviceLinks,
+} from './link.store.ts'
+import {
+  canReferMatter,
+  disclosesInformant,
+  isActiveLink,
   isDraftLink,
   isImportedLink,
-  isActiveLink,
-  canReferMatter,
   linkBadge,
+  linkEnclosureSubject,
   linkEntryPath,
+  linkEntrySubject,
   linkPath,
   linkSubject,
-  disclosesInformant,
   newLinkPath,
   wasReturnedBySigner,
 } from './link.ts'
-import {type PendingLinkApproval, findPendingLinkApproval} from './signer.ts'
+import {findPendingLinkApproval, type PendingLinkApproval} from './signer.ts'
 import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
 export type LinkViewer = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
@@ -48,7 +54,8 @@ export function listLinkActions(
   const canEdit = can(ability, 'edit', linkSubject, link)
   const signs = approvalRequest && can(ability, 'decide', 'DecisionStep', approvalRequest)
   const records = approvalRequest && canEdit && approvalRequest.proposedBy !== accountId
-  const awaited: LinkActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
+  const awaited: LinkActName[] =
+    link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
     ...(signs ? [linkTo('sign', true, decisionPath(approvalRequest.id))] : []),
     ...(records ? [linkTo('pen', false, `${decisionPath(approvalRequest.id)}/paper`)] : []),
@@ -64,7 +71,8 @@ export function listLinkActions(
   ]
 }
 
-export const isInternalLinkEntry = ({kind}: LinkEntryTable): boolean => kind in linkActs && linkActs[kind as LinkActName].inner === true
+export const isInternalLinkEntry = ({kind}: LinkEntryTable): boolean =>
+  kind in linkActs && linkActs[kind as LinkActName].inner === true
 
 export const buildLinkEntryItem = (entry: LinkEntryTable, files: Map<string, FileView[]>, t: Translate) => ({
   kind: entry.kind,
@@ -79,7 +87,12 @@ export const buildLinkEntryItem = (entry: LinkEntryTable, files: Map<string, Fil
   files: files.get(entry.id) ?? [],
 })
 
-export function linkEntryCorrectionPaths(ability: Ability, link: LinkTable, entry: LinkEntryTable, all: readonly LinkEntryTable[]) {
+export function linkEntryCorrectionPaths(
+  ability: Ability,
+  link: LinkTable,
+  entry: LinkEntryTable,
+  all: readonly LinkEntryTable[],
+) {
   const {correct, withdraw} = linkEntryPermissions(ability, link, entry, all)
   const path = linkEntryPath(link.id, entry.id)
   return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}

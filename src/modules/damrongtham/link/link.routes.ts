@@ -1,6 +1,12 @@
 import {can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, pluckIds, orNotFound} from '#lib'
-import {decisionPath, listRecordDecisions, findLastSignerComment, findPaperApprovalStep, requestDocumentName} from '#services/approvals'
+import {forbidden, orNotFound, pluckIds} from '#lib'
+import {
+  decisionPath,
+  findLastSignerComment,
+  findPaperApprovalStep,
+  listRecordDecisions,
+  requestDocumentName,
+} from '#services/approvals'
 import {wordingPath} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
@@ -12,8 +18,8 @@ import {
   correctionReason,
   field,
   formGroup,
-  optionalFact,
   loadRecordPanels,
+  optionalFact,
   type Routes,
   show,
   translatorFor,
@@ -22,27 +28,42 @@ import {
 import {problemAt} from '#web/fields'
 import {actDayWithin, optionalActDayWithin, plannedDayWithin} from '../counter/step.ts'
 import {correctionPage, hasUnparsedField, titleAndButton} from '../desk/matter-form.ts'
-import {validatePictures, pictureWidgets} from '../field/pictures.ts'
-import {matters, loadPetitioner} from '../matter/matter.store.ts'
+import {pictureWidgets, validatePictures} from '../field/pictures.ts'
+import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, isProtectedPetitioner} from '../matter/petitioner.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {loadLinkDeadlines} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
-import {recordLinkAct, linkEntryCorrection, linkEntryWithdrawal, linkSignatureDateCorrection} from './entry.actions.ts'
-import {linkActNames, linkActs, linkEntryPermissions, isLinkAct, isRecordedForAgency, canRecordLinkAct} from './entry.ts'
+import {linkEntryCorrection, linkEntryWithdrawal, linkSignatureDateCorrection, recordLinkAct} from './entry.actions.ts'
+import {
+  canRecordLinkAct,
+  isLinkAct,
+  isRecordedForAgency,
+  linkActNames,
+  linkActs,
+  linkEntryPermissions,
+} from './entry.ts'
 import {informantFieldNames} from './informant.ts'
 import {linkReminderTemplate} from './letter.paper.ts'
 import {linkLetterRoutes} from './letter.routes.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, linkEntryCorrectionFields, linkEntryFields} from './link.fields.ts'
-import {listLinkActions, linkEntryCorrectionPaths, buildLinkDateFacts, buildLinkEntryItem, isInternalLinkEntry, buildLinkLetterModel, buildLinkNotice} from './link.page.ts'
+import {
+  buildLinkDateFacts,
+  buildLinkEntryItem,
+  buildLinkLetterModel,
+  buildLinkNotice,
+  isInternalLinkEntry,
+  linkEntryCorrectionPaths,
+  listLinkActions,
+} from './link.page.ts'
 import {listLinkEntries, loadOriginMatter} from './link.store.ts'
-import {linkEntrySubject, linkBadge, linkEntryPath, linkDocumentType, linkPath, linkSubject, linksPath} from './link.ts'
+import {linkBadge, linkDocumentType, linkEntryPath, linkEntrySubject, linkPath, linkSubject, linksPath} from './link.ts'
 import {loadLinkListPage} from './list.routes.ts'
-import {linkCrumbs, requireServiceLink} from './opened.ts'
-import {showLinkLetter, showLinkReminder, discloseInformantToAgency} from './print.routes.ts'
+import {linkCrumbs, requireServiceLink} from './load.ts'
+import {discloseInformantToAgency, showLinkLetter, showLinkReminder} from './print.routes.ts'
 import {linkRemarksPolicy} from './remarks.ts'
 import {findPendingLinkApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
@@ -68,7 +89,11 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     values: ({sentOn}) => ({signedOn: sentOn}),
     follows: (db, {id}, t) => linkConsequences(db, id, true, t),
   })
-  const form = formGroup<LoadedEntry>(router, deps, {messages: 'link', keyOf: () => 'centreCorrection', above: linkCrumbs})
+  const form = formGroup<LoadedEntry>(router, deps, {
+    messages: 'link',
+    keyOf: () => 'centreCorrection',
+    above: linkCrumbs,
+  })
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => requireChangeableEntry(ctx, deps, action),
     page: ({entry: {kind, onDay: day}}: LoadedEntry, t: Translate) =>
@@ -151,7 +176,10 @@ function entryRoutes(router: Routes, deps: Deps): void {
         const isCheck = name === 'accepted' || name === 'more'
         const answer = isCheck && (await listLinkEntries(db, [id])).find(({kind}) => kind === 'answer')
         const checked = answer ? ` · ${t('link.form.answered', {agency, words: answer.words ?? ''})}` : ''
-        return {...titleAndButton(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t), lead: `${title} · ${lead}${checked}`}
+        return {
+          ...titleAndButton(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t),
+          lead: `${title} · ${lead}${checked}`,
+        }
       },
       check: (input) =>
         hasUnparsedField(input) && act.words === 'required' && input.words === null
@@ -167,7 +195,11 @@ function entryRoutes(router: Routes, deps: Deps): void {
 
 export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkPath(':id')
-  listRoutes(router, deps, {path: linksPath, view: 'damrongtham/link/index', page: (ctx) => loadLinkListPage(ctx, deps)})
+  listRoutes(router, deps, {
+    path: linksPath,
+    view: 'damrongtham/link/index',
+    page: (ctx) => loadLinkListPage(ctx, deps),
+  })
   router.get(one, (ctx) => showLink(ctx, deps))
   router.get(`${one}/print`, (ctx) => showLinkLetter(ctx, deps))
   router.get(`${one}/reminders/:nth`, (ctx) => showLinkReminder(ctx, deps))
@@ -197,7 +229,12 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await listFileViewsByRecord(deps, linkEntrySubject, pluckIds(entries), t)
   const isTold = await discloseInformantToAgency(ctx, deps, link, origin)
   const identity = isTold ? decryptPetitionerIdentity(deps.keys, await loadPetitioner(db, origin.id)) : null
-  const links = listLinkActions(link, origin, paper?.state === 'open' ? await findPendingLinkApproval(db, id) : undefined, reader)
+  const links = listLinkActions(
+    link,
+    origin,
+    paper?.state === 'open' ? await findPendingLinkApproval(db, id) : undefined,
+    reader,
+  )
   if (can(caller.ability, 'edit', linkSubject, link)) links.push(...wordingLinks(link, t))
   if (can(caller.ability, 'edit', linkSubject, link) && (await findPaperApprovalStep(db, caller.ability, paper)))
     links.push({
@@ -249,5 +286,8 @@ function wordingLinks({id, state}: LinkTable, t: Translate) {
   const link = (name: string, label: string) => ({name, label, href: wordingPath(name, id), next: false})
   if (state === 'sent') return [link(linkReminderTemplate.name, t('link.way.reminder-wording'))]
   if (state !== 'returned') return []
-  return [link(linkDocumentType, t('link.way.wording')), link(requestDocumentName(linkDocumentType), t('link.way.memo-wording'))]
+  return [
+    link(linkDocumentType, t('link.way.wording')),
+    link(requestDocumentName(linkDocumentType), t('link.way.memo-wording')),
+  ]
 }

@@ -1,8 +1,8 @@
 import {
   type Ability,
+  buildNameLookup,
   canSome,
   entity,
-  buildNameLookup,
   type Reader,
   type RecordKind,
   rowById,
@@ -13,7 +13,14 @@ import {readJson} from '#lib'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openMatterStates} from '../matter/matter.ts'
-import {linkStatesAwaitingCentre, linkEnclosureSubject, linkEntrySubject, linkDocumentType, linkPath, linkSubject} from './link.ts'
+import {
+  linkDocumentType,
+  linkEnclosureSubject,
+  linkEntrySubject,
+  linkPath,
+  linkStatesAwaitingCentre,
+  linkSubject,
+} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -57,7 +64,9 @@ export const serviceLinks = entity('link', {
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
-        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkDocumentType) ?? true))
+        .filter(
+          ({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkDocumentType) ?? true),
+        )
         .flatMap((each) => each.provinces)
       const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
       allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
@@ -98,7 +107,9 @@ export const linkRecords: Record<string, RecordKind> = {
     label: 'link.field.enclosedFiles',
     // The enclosures of an ended referral are unreadable, because it may have been sent to the wrong agency.
     readable: (db, ability) =>
-      canSome(ability, 'open', linkSubject) ? selectVisibleLinks(db, ability).where('state', '<>', 'ended').select('link.id') : null,
+      canSome(ability, 'open', linkSubject)
+        ? selectVisibleLinks(db, ability).where('state', '<>', 'ended').select('link.id')
+        : null,
   },
   [linkEntrySubject]: {
     label: 'link.entryRecord',
@@ -224,7 +235,12 @@ export const linkListColumns = [
 
 type LinkQuery = {shelf: LinkListFilter; agencyId: string | null; skip: number; most: number}
 
-export function listFilteredLinks(db: Reader, ability: Ability, {shelf: bucket, agencyId, skip, most}: LinkQuery, today: Day) {
+export function listFilteredLinks(
+  db: Reader,
+  ability: Ability,
+  {shelf: bucket, agencyId, skip, most}: LinkQuery,
+  today: Day,
+) {
   const all = applyListFilter(selectVisibleLinks(db, ability), bucket, today).select(linkListColumns)
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =

@@ -71,7 +71,8 @@ export function deriveMatterState(all: readonly LinkTable[]): {state: MatterStat
 }
 
 /** Whether the signer sent a draft back. `ending` is the state of its last approval request, if it has one. */
-export const wasReturnedBySigner = (ending: string | undefined): boolean => ending === 'returned' || ending === 'rejected'
+export const wasReturnedBySigner = (ending: string | undefined): boolean =>
+  ending === 'returned' || ending === 'rejected'
 
 export function linkBadge(
   link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>,
@@ -88,7 +89,8 @@ export function linkBadge(
 }
 
 /** Lists a referral's enclosures as pairs of the original file's ID and its copy's ID. */
-export const parseEnclosedFileIds = ({enclosedFiles}: LinkTable) => Object.entries<string>(readJson(enclosedFiles ?? '{}'))
+export const parseEnclosedFileIds = ({enclosedFiles}: LinkTable) =>
+  Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
 /** Returns the officer's text, keyed by the placeholders that stand for it in the archived letter. */
 export const linkPlaceholderValues = ({title, what, spot, enclosures}: LinkTable) => ({

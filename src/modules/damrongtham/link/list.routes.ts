@@ -3,9 +3,9 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {type Ctx, formModel, pageHead, buildPager, parseQueryParams, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, formModel, pageHead, parseQueryParams, translatorFor, withQuery} from '#web'
 import {linkRecipientUnitKinds} from './letter.ts'
-import {type LinkListFilter, linkListFilters, loadLinkApprovalOutcomes, listFilteredLinks} from './link.store.ts'
+import {type LinkListFilter, linkListFilters, listFilteredLinks, loadLinkApprovalOutcomes} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 
 const perPage = 50

@@ -7,8 +7,8 @@ import {withdrawRequest} from '#services/approvals'
 import {stopDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
-import {linkEntries, linkById, serviceLinks, listMatterLinks} from './link.store.ts'
-import {isDraftLink, linkSubject, deriveMatterState} from './link.ts'
+import {linkById, linkEntries, listMatterLinks, serviceLinks} from './link.store.ts'
+import {deriveMatterState, isDraftLink, linkSubject} from './link.ts'
 import type {LinkEntryTable, LinkTable} from './tables.ts'
 
 export async function lockLink(tx: Tx, id: string) {

@@ -3,13 +3,18 @@
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
-import {archiveIssuedDocument, type DocumentTemplate, listDocumentEditions, loadLastEditionModel} from '#services/documents'
+import {
+  archiveIssuedDocument,
+  type DocumentTemplate,
+  listDocumentEditions,
+  loadLastEditionModel,
+} from '#services/documents'
 import {formatDay} from '#thai'
 import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
 import {recomputeLink} from './entry.actions.ts'
-import {linkActs, isLinkAct} from './entry.ts'
+import {isLinkAct, linkActs} from './entry.ts'
 import {linkLetterTemplate, linkReminderTemplate} from './letter.paper.ts'
-import {linkEntries, listLinkEntries, linkEntryById, serviceLinks} from './link.store.ts'
+import {linkEntries, linkEntryById, listLinkEntries, serviceLinks} from './link.store.ts'
 import {linkSubject} from './link.ts'
 import {lockLink} from './lock.ts'
 

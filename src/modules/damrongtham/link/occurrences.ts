@@ -4,7 +4,7 @@ import type {Occurrence} from '#core/rules'
 import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {LinkDeadlines} from './clock.ts'
-import {buildSentLinkColumns, type LinkProgress, type LinkProgressEntry, replayLinkEntry} from './course.ts'
+import {buildSentLinkColumns, type LinkProgress, type LinkProgressEntry, replayLinkEntry} from './progress.ts'
 import type {LinkToEvaluate} from './rule-subject.store.ts'
 
 /**
@@ -14,7 +14,10 @@ import type {LinkToEvaluate} from './rule-subject.store.ts'
 type WaitingPeriod = {key: string; from: Day; endedOn: Day | null; reminders: LinkProgressEntry[]}
 
 /** Returns the date of the act that an entry records. */
-function entryActDate({matterClosedOn}: LinkToEvaluate, {kind, onDay, firstIssuedOn}: LinkToEvaluate['entries'][number]): Day {
+function entryActDate(
+  {matterClosedOn}: LinkToEvaluate,
+  {kind, onDay, firstIssuedOn}: LinkToEvaluate['entries'][number],
+): Day {
   // The agency sees a reminder when Mukda issues it, even if the registry dates the letter later.
   const otherDay = kind.startsWith('matter-') ? matterClosedOn : firstIssuedOn
   return otherDay && otherDay < onDay ? otherDay : onDay
@@ -49,7 +52,11 @@ export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadline
 }
 
 /** Returns one reminder for each round, in order. A round begins after the deadline of the round before it. */
-function selectAnsweringReminders(reminders: readonly LinkProgressEntry[], from: Day, clock: LinkDeadlines): LinkProgressEntry[] {
+function selectAnsweringReminders(
+  reminders: readonly LinkProgressEntry[],
+  from: Day,
+  clock: LinkDeadlines,
+): LinkProgressEntry[] {
   const answering: LinkProgressEntry[] = []
   for (const entry of reminders.toSorted((one, other) => one.onDay.localeCompare(other.onDay))) {
     const previousDueOn = answering.length > 0 ? clock.nextReminder(from, answering.length - 1) : null
@@ -65,7 +72,11 @@ type ReminderOccurrence = Occurrence & {entry: LinkProgressEntry | undefined}
  * Lists a referral's required reminders: those sent, those overdue and the next one. An entry fulfils only one
  * reminder, within its own waiting period.
  */
-export function reminderOccurrences(silences: readonly WaitingPeriod[], clock: LinkDeadlines, today: Day): ReminderOccurrence[] {
+export function reminderOccurrences(
+  silences: readonly WaitingPeriod[],
+  clock: LinkDeadlines,
+  today: Day,
+): ReminderOccurrence[] {
   const occurrences: ReminderOccurrence[] = []
   for (const {key, from, endedOn, reminders} of silences) {
     const entries = selectAnsweringReminders(reminders, from, clock)

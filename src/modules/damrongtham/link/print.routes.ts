@@ -3,10 +3,10 @@ import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
 import {
+  type DocumentNote,
   type DocumentTemplate,
   fillModelPassages,
   redactModelPassages,
-  type DocumentNote,
   showDocument,
   showIssuedDocument,
   signerNote,
@@ -14,23 +14,42 @@ import {
 import {filesOfRecord} from '#services/files'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import type {MatterTable} from '../matter/tables.ts'
-import {hasRedactedLinkWording} from './hidden.ts'
 import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
-import {buildRewordedLinkModel, linkLetterTemplate, linkSignature, linkReminderTemplate, requireLinkAuthor} from './letter.paper.ts'
+import {
+  buildRewordedLinkModel,
+  linkLetterTemplate,
+  linkReminderTemplate,
+  linkSignature,
+  requireLinkAuthor,
+} from './letter.paper.ts'
 import {listLinkEnclosures} from './link.page.ts'
-import {listLinkEntries, serviceLinks, loadOriginMatter} from './link.store.ts'
-import {isDraftLink, isImportedLink, isLinkWithAgency, linkPlaceholderValues, linkSubject, disclosesInformant} from './link.ts'
-import {requireServiceLink} from './opened.ts'
+import {listLinkEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {
+  disclosesInformant,
+  isDraftLink,
+  isImportedLink,
+  isLinkWithAgency,
+  linkPlaceholderValues,
+  linkSubject,
+} from './link.ts'
+import {requireServiceLink} from './load.ts'
+import {hasRedactedLinkWording} from './redaction.ts'
 import type {LinkTable} from './tables.ts'
 
 /**
  * Returns whether an agency user may see the informant, which is allowed only while the agency has the referral. Each
  * view is recorded in the audit trail.
  */
-export async function discloseInformantToAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
+export async function discloseInformantToAgency(
+  ctx: Ctx,
+  deps: Deps,
+  link: LinkTable,
+  origin: MatterTable,
+): Promise<boolean> {
   const {caller} = ctx.state
   if (caller.actor.token) return false
-  const isDisclosed = can(caller.ability, 'answer', linkSubject, link) && isLinkWithAgency(link) && disclosesInformant(link, origin)
+  const isDisclosed =
+    can(caller.ability, 'answer', linkSubject, link) && isLinkWithAgency(link) && disclosesInformant(link, origin)
   if (isDisclosed) await recordReadAccess(deps, caller, async (tx) => serviceLinks.tell(tx, link, 'viewed'))
   return isDisclosed
 }
@@ -79,7 +98,11 @@ export async function showLinkReminder(ctx: Ctx, deps: Deps): Promise<void> {
   const since: DocumentNote[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
   if (can(ctx.state.caller.ability, 'edit', linkSubject, link)) {
     if (parseQueryParams(ctx).number === 'blank') {
-      const blank = {...(await buildRewordedLinkModel(deps, linkReminderTemplate, reminder.id)), letter: null, date: null}
+      const blank = {
+        ...(await buildRewordedLinkModel(deps, linkReminderTemplate, reminder.id)),
+        letter: null,
+        date: null,
+      }
       return showDocument(ctx, deps, linkReminderTemplate.view, fillModelPassages(blank, fill))
     }
     since.push({text: t('link.printWithoutNumber'), href: `${ctx.path}?number=blank`})
@@ -90,7 +113,12 @@ export async function showLinkReminder(ctx: Ctx, deps: Deps): Promise<void> {
 type PrintRequest = {template: DocumentTemplate; id: string; fill: Record<string, string>; since: DocumentNote[]}
 
 /** Shows a letter's archived copy. If the wording has since been redacted, the letter is rendered again instead. */
-async function showArchivedOrRedacted(ctx: Ctx, deps: Deps, link: LinkTable, {template, id, fill, since}: PrintRequest) {
+async function showArchivedOrRedacted(
+  ctx: Ctx,
+  deps: Deps,
+  link: LinkTable,
+  {template, id, fill, since}: PrintRequest,
+) {
   const may = () => false
   if (!link.sentOn || parseQueryParams(ctx).as === 'scan' || !(await hasRedactedLinkWording(deps.db, link.id)))
     return showIssuedDocument(ctx, deps, template, id, {may, fill, since})

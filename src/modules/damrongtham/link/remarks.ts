@@ -20,7 +20,9 @@ export const linkRemarksPolicy: NonNullable<ApprovalKind['remarks']> = {
       mask: (text) =>
         redactMentions(text, [
           ...findPetitionerMentions(text, sealed),
-          ...sealed.filter(isProtectedPetitioner).flatMap(({identity}) => findBareFirstNames(text, identity?.name ?? '')),
+          ...sealed
+            .filter(isProtectedPetitioner)
+            .flatMap(({identity}) => findBareFirstNames(text, identity?.name ?? '')),
         ]),
     }
   },

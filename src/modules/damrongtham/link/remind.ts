@@ -6,14 +6,18 @@ import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {type LinkDeadlines, loadLinkDeadlines} from './clock.ts'
-import {reassignClosedAgencyLinks} from './follow.ts'
 import {linkReminderTemplate} from './letter.paper.ts'
-import {listUnansweredLinks, listLinkEntries} from './link.store.ts'
+import {listLinkEntries, listUnansweredLinks} from './link.store.ts'
 import {linkSubject} from './link.ts'
 import {addLinkEntry, lockLink} from './lock.ts'
+import {reassignClosedAgencyLinks} from './sync.ts'
 import type {LinkTable} from './tables.ts'
 
-function isReminderDue(clock: LinkDeadlines, {lastNewsOn, reminders}: Pick<LinkTable, 'lastNewsOn' | 'reminders'>, today: Day) {
+function isReminderDue(
+  clock: LinkDeadlines,
+  {lastNewsOn, reminders}: Pick<LinkTable, 'lastNewsOn' | 'reminders'>,
+  today: Day,
+) {
   const day = clock.nextReminder(lastNewsOn, reminders)
   return day !== null && day <= today
 }

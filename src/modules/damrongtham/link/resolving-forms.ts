@@ -1,9 +1,9 @@
 // Finds the form in which a user can resolve a compliance result of a referral. Each finder returns null if no form
 // applies.
-import type {ResolvingFormContext, ResolvingForm, RuleSubject} from '#core/rules'
-import {listRecordDecisions, findSignatureForm, findPaperApprovalStep, listDecisionSteps} from '#services/approvals'
-import {loadLinkDeadlines, linkRules} from './clock.ts'
-import {listLinkEntries, linkById} from './link.store.ts'
+import type {ResolvingForm, ResolvingFormContext, RuleSubject} from '#core/rules'
+import {findPaperApprovalStep, findSignatureForm, listDecisionSteps, listRecordDecisions} from '#services/approvals'
+import {linkRules, loadLinkDeadlines} from './clock.ts'
+import {linkById, listLinkEntries} from './link.store.ts'
 import {isLinkWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
 import {listLinkWaitingPeriods, reminderOccurrences} from './occurrences.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'

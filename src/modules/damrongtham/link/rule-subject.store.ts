@@ -1,5 +1,5 @@
 // Loads referrals, with the dates of their entries, for the compliance rules.
-import {type RecordBatch, type Reader, readBatch, readInBatches} from '#core'
+import {type Reader, type RecordBatch, readBatch, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {linkSubject} from './link.ts'
 

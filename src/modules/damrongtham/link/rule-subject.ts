@@ -1,9 +1,9 @@
 import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {loadLinkDeadlines, linkRules} from './clock.ts'
+import {linkRules, loadLinkDeadlines} from './clock.ts'
 import {linkSubject} from './link.ts'
-import {missedAnswerOccurrences, listLinkWaitingPeriods, reminderOccurrences} from './occurrences.ts'
+import {listLinkWaitingPeriods, missedAnswerOccurrences, reminderOccurrences} from './occurrences.ts'
 import {linkResolvingForm} from './resolving-forms.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'
 

@@ -1,11 +1,18 @@
 // Chooses who signs a letter: the Chief of the Provincial Office, a deputy governor or the governor, in that order,
 // skipping anyone whom the matter concerns.
 import type {Deps, Reader} from '#core'
-import {letterSignature, formatSignerNameLine, loadOfficeNames, findOpenDecision, formatOfficePosition, listDecisionSteps} from '#services/approvals'
+import {
+  findOpenDecision,
+  formatOfficePosition,
+  formatSignerNameLine,
+  letterSignature,
+  listDecisionSteps,
+  loadOfficeNames,
+} from '#services/approvals'
 import type {Day} from '#thai'
 import {listMatterBars, listMatterRoleHolders} from '../concern/concern.store.ts'
 import {barAppliesTo, filterUnbarredHolders} from '../concern/concern.ts'
-import {linkSubject, linkSigningOffices} from './link.ts'
+import {linkSigningOffices, linkSubject} from './link.ts'
 
 /**
  * Determines which position signs a matter's letters, and whom the matter concerns. `office` is null if it concerns
@@ -34,7 +41,8 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
     concernsHeadOf: (agencyId: string | null) =>
       agencyId !== null &&
       bars.some(
-        (bar) => bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && barAppliesTo(bar, head)),
+        (bar) =>
+          bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && barAppliesTo(bar, head)),
       ),
   }
 }
@@ -48,7 +56,9 @@ type Letter = {unitId: string; day: Day; matter?: string}
 export async function buildMatterSignature(deps: Deps, db: Reader, matterId: string, letter: Letter) {
   const {office, isSecret} = await resolveMatterSigner(db, matterId, letter.day)
   if (!isSecret) return letterSignature(deps, db, letter)
-  const post = office ? formatOfficePosition(office, await loadOfficeNames(deps, db, letter.unitId)) : `ตำแหน่ง ${'.'.repeat(40)}`
+  const post = office
+    ? formatOfficePosition(office, await loadOfficeNames(deps, db, letter.unitId))
+    : `ตำแหน่ง ${'.'.repeat(40)}`
   return {signerName: null, signature: [formatSignerNameLine(), post]}
 }
 

@@ -2,7 +2,7 @@
 import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {linkListColumns} from './link.store.ts'
-import {linkStatesAwaitingCentre, linkSubject, activeLinkStates} from './link.ts'
+import {activeLinkStates, linkStatesAwaitingCentre, linkSubject} from './link.ts'
 
 const earliestDueQuery = cachedQuery(
   (
@@ -53,7 +53,13 @@ export async function hasReadableLink(db: Reader, ability: Ability): Promise<boo
 }
 
 /** Lists the sent referrals that `countActiveLinksByState` counts as overdue or reminded, earliest due date first. */
-export const listLinksToChase = (db: Reader, ability: Ability, bucket: 'overdue' | 'reminded', today: Day, limit: number) =>
+export const listLinksToChase = (
+  db: Reader,
+  ability: Ability,
+  bucket: 'overdue' | 'reminded',
+  today: Day,
+  limit: number,
+) =>
   db
     .selectFrom('link')
     .select(['id', 'title', 'agencyName', 'dueOn'])

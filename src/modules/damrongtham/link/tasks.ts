@@ -1,9 +1,9 @@
 import {canSome, type Module} from '#core'
 import {buildOverdueByAgency} from '#services/briefing'
-import {countTask, maxTaskItems, type ReadTasks, loadTaskItems, type Task, type TaskTone} from '#services/tasks'
-import {type LinkListFilter, loadLinkApprovalOutcomes, countOverdueLinksByAgency} from './link.store.ts'
+import {countTask, loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskTone} from '#services/tasks'
+import {countOverdueLinksByAgency, type LinkListFilter, loadLinkApprovalOutcomes} from './link.store.ts'
 import {isLinkOverdue, linkPath, linkSubject, linksPath} from './link.ts'
-import {listLinksToChase, countActiveLinksByState, listLinksAwaitingAction} from './tasks.store.ts'
+import {countActiveLinksByState, listLinksAwaitingAction, listLinksToChase} from './tasks.store.ts'
 
 /** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
 const maxTasks = 30
@@ -47,11 +47,13 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
   const itemsOf = (bucket: 'overdue' | 'reminded') =>
     loadTaskItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
-      (await listLinksToChase(db, ability, bucket, clock.today(), maxTaskItems)).map(({id, title, agencyName, dueOn}) => ({
-        about: {key: 'link.task.about', values: {title, of: agencyName}},
-        form: linkPath(id),
-        ...(bucket === 'overdue' && {dueOn}),
-      })),
+      (await listLinksToChase(db, ability, bucket, clock.today(), maxTaskItems)).map(
+        ({id, title, agencyName, dueOn}) => ({
+          about: {key: 'link.task.about', values: {title, of: agencyName}},
+          form: linkPath(id),
+          ...(bucket === 'overdue' && {dueOn}),
+        }),
+      ),
     )
   const [overdue, reminded] = await Promise.all([itemsOf('overdue'), itemsOf('reminded')])
   return [
@@ -70,6 +72,10 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
 export const overdueLinksBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const href = `${linksPath}?show=overdue`
-  const late = (await countOverdueLinksByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))
+  const late = (await countOverdueLinksByAgency(db, ability, from)).map(({agency, late}) => ({
+    agency,
+    count: Number(late),
+    href,
+  }))
   return [buildOverdueByAgency('monday.list.links', href, late)]
 }

@@ -1,11 +1,11 @@
 import {type Translate, translator} from '#core'
 import {formatDay, type Lang} from '#thai'
-import {type FieldDefinition, formModel, pageHead, buildPager} from '#web'
+import {buildPager, type FieldDefinition, formModel, pageHead} from '#web'
 import type {CentreLists} from '../lists.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
-import {matterNumber, matterPath, matterStates, mattersPath, matterNatures, matterStateBadge} from '../matter/matter.ts'
+import {matterNatures, matterNumber, matterPath, matterStateBadge, matterStates, mattersPath} from '../matter/matter.ts'
 import type {MatterListRow} from './list.store.ts'
-import {matterPageSize, matterFilterNames, type MatterListQuery, matterListPath, noDistrictFilter} from './list.ts'
+import {type MatterListQuery, matterFilterNames, matterListPath, matterPageSize, noDistrictFilter} from './list.ts'
 
 /** Builds a row of the matter list. A matter that was handed over to HR shows only its number, dates and state. */
 export function buildMatterListItem(row: MatterListRow, t: Translate) {
@@ -17,7 +17,15 @@ export function buildMatterListItem(row: MatterListRow, t: Translate) {
   }
   const {title, topic} = row
   const place = formatMatterLocation({...row, spot: null}) || null
-  return {...known, href: matterPath(id), title, urgent: row.urgent === 1, topic, place, badge: matterStateBadge(row, t)}
+  return {
+    ...known,
+    href: matterPath(id),
+    title,
+    urgent: row.urgent === 1,
+    topic,
+    place,
+    badge: matterStateBadge(row, t),
+  }
 }
 
 /** Returns a function that summarises a matter in two lines for the partial `awaits`. */
@@ -51,9 +59,18 @@ function filterFields({places, topics, channels}: CentreLists, thisYear: number,
   }))
 }
 
-type MattersPageData = {asked: MatterListQuery; rows: MatterListRow[]; person: string | null; lists: CentreLists; thisYear: number}
+type MattersPageData = {
+  asked: MatterListQuery
+  rows: MatterListRow[]
+  person: string | null
+  lists: CentreLists
+  thisYear: number
+}
 
-export function mattersPage({asked: {before, ...params}, rows, person, lists, thisYear}: MattersPageData, t: Translate) {
+export function mattersPage(
+  {asked: {before, ...params}, rows, person, lists, thisYear}: MattersPageData,
+  t: Translate,
+) {
   const fields = filterFields(lists, thisYear, t)
   const used = fields.flatMap(({name, label, options = []}) => {
     const value = params[name as (typeof matterFilterNames)[number]]

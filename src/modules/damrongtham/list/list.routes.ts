@@ -8,11 +8,11 @@ import {centreTabs} from '../desk/tabs.ts'
 import {newMatterPath} from '../entry/entry.ts'
 import {loadCentreLists} from '../lists.ts'
 import {matterSubject, mattersPath} from '../matter/matter.ts'
-import {searchMattersByPetitioner} from './alike.ts'
 import {mattersPage} from './list.page.ts'
 import {matterListSource} from './list.source.ts'
 import {listMattersOnPage} from './list.store.ts'
 import {matterPageSize, parseMatterListQuery} from './list.ts'
+import {searchMattersByPetitioner} from './similar.ts'
 
 const view = 'damrongtham/list/index'
 

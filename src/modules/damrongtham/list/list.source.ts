@@ -14,7 +14,12 @@ const unlessHandedOver =
   (row: MatterListRow): ColumnValue =>
     row.state === 'handed-over' ? hiddenValue : row[name]
 
-export const matterListSource = (db: Reader, ability: Ability, query: MatterListQuery, t: Translate): ListSource<MatterListRow> => ({
+export const matterListSource = (
+  db: Reader,
+  ability: Ability,
+  query: MatterListQuery,
+  t: Translate,
+): ListSource<MatterListRow> => ({
   columns: [
     {name: 'title', label: t('matter.field.title'), value: unlessHandedOver('title'), sortOnly: true},
     {

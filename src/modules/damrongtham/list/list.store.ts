@@ -4,7 +4,7 @@ import {createObjectCache} from '#lib'
 import {comparedLength, searchText} from '#thai'
 import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
-import {matterPageSize, type MatterListQuery, type MatterNumber, noDistrictFilter, parseMatterNumber} from './list.ts'
+import {type MatterListQuery, type MatterNumber, matterPageSize, noDistrictFilter, parseMatterNumber} from './list.ts'
 
 const listColumns = [
   'id',
@@ -84,7 +84,8 @@ export function buildMatterListQuery(db: Reader, ability: Ability, values: Value
 /** A subquery for the province IDs, needed because the index on matter numbers starts with the province. */
 const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
 
-const createCachedListQuery = (ability: Ability) => cachedQuery((db, values: Values) => buildMatterListQuery(db, ability, values))
+const createCachedListQuery = (ability: Ability) =>
+  cachedQuery((db, values: Values) => buildMatterListQuery(db, ability, values))
 const cache = createObjectCache<Ability, ReturnType<typeof createCachedListQuery>>(20)
 
 export function listMattersOnPage(db: Reader, ability: Ability, query: MatterListQuery): Promise<MatterListRow[]> {
@@ -93,10 +94,17 @@ export function listMattersOnPage(db: Reader, ability: Ability, query: MatterLis
 }
 
 /** Lists all matters that match the filters, without pagination. */
-export const listAllMatchingMatters = (db: Reader, ability: Ability, {before: _, ...query}: MatterListQuery): Promise<MatterListRow[]> =>
-  buildMatterListQuery(db, ability, buildMatterQueryValues(query)).clearLimit().execute()
+export const listAllMatchingMatters = (
+  db: Reader,
+  ability: Ability,
+  {before: _, ...query}: MatterListQuery,
+): Promise<MatterListRow[]> => buildMatterListQuery(db, ability, buildMatterQueryValues(query)).clearLimit().execute()
 
-export const listMattersByNumber = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<MatterListRow[]> =>
+export const listMattersByNumber = (
+  db: Reader,
+  ability: Ability,
+  numbers: readonly MatterNumber[],
+): Promise<MatterListRow[]> =>
   selectVisibleMatters(db, ability, 'know')
     .where('unitId', 'in', provinces(db))
     .where((where) => where.or(numbers.map((each) => where.and(each))))

@@ -14,7 +14,9 @@ export type MatterListQuery = Partial<Record<(typeof matterFilterNames)[number] 
 export const noDistrictFilter = '-'
 
 export function parseMatterListQuery(query: Record<string, string>): MatterListQuery {
-  const pairs = [...matterFilterNames, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
+  const pairs = [...matterFilterNames, 'q', 'before'].map(
+    (name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const,
+  )
   const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
   return Object.fromEntries(pairs.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }

@@ -2,8 +2,8 @@
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import type {Consequence} from '#web'
+import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
 import {matterById} from '../tell/tell.store.ts'
-import {loadAnswerDeadlineCalculator} from '../telling/deadline.ts'
 import {matterNumber, matterStateBadge} from './matter.ts'
 
 export const dayConsequence = (label: string, day: Day | null, t: Translate): Consequence => ({

@@ -6,18 +6,23 @@ import {
   cleanUploads,
   copyFiles,
   type FileTable,
-  removeFile,
   quarantineUncleanFiles,
+  removeFile,
 } from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {fiscalYearOf, searchText} from '#thai'
 import type {Upload} from '#web'
 import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
 import type {MatterBar} from '../concern/concern.ts'
-import {matters, nextMatterNumber, matterNotes, petitioners} from './matter.store.ts'
-import {matterSubject, matterNoteSubject} from './matter.ts'
-import {type PetitionerIdentity, isProtectedPetitioner, petitionerSubject, encryptPetitionerIdentity} from './petitioner.ts'
-import type {MatterTable, MatterNoteTable} from './tables.ts'
+import {matterNotes, matters, nextMatterNumber, petitioners} from './matter.store.ts'
+import {matterNoteSubject, matterSubject} from './matter.ts'
+import {
+  encryptPetitionerIdentity,
+  isProtectedPetitioner,
+  type PetitionerIdentity,
+  petitionerSubject,
+} from './petitioner.ts'
+import type {MatterNoteTable, MatterTable} from './tables.ts'
 
 export type NewMatter = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'> & {number?: number}
 
@@ -40,7 +45,12 @@ export async function createMatter(
     uploads = [],
     code = newReceiptCode(),
     concerns = null,
-  }: {identity?: PetitionerIdentity | null; uploads?: readonly Upload[]; code?: string; concerns?: MatterBar[] | null} = {},
+  }: {
+    identity?: PetitionerIdentity | null
+    uploads?: readonly Upload[]
+    code?: string
+    concerns?: MatterBar[] | null
+  } = {},
 ): Promise<{matter: MatterTable; code: string}> {
   const {unitId} = entry
   await lockProvince(tx.db, unitId)
@@ -66,7 +76,9 @@ export async function createMatter(
     receiptHash: receiptHash(keys, code),
     ...(identity && encryptPetitionerIdentity(keys, id, identity)),
   })
-  const open = isProtectedPetitioner(entry) ? await sealUncleanedUploads(tx, keys, id, await cleanUploads(uploads)) : uploads
+  const open = isProtectedPetitioner(entry)
+    ? await sealUncleanedUploads(tx, keys, id, await cleanUploads(uploads))
+    : uploads
   await attachUploads(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
   return {matter: await matters.locked(tx, id, null), code}
 }

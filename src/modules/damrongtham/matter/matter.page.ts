@@ -1,17 +1,17 @@
 import type {Translate} from '#core'
 import type {FileView} from '#services/files'
 import {formatDay, type Lang} from '#thai'
-import {fact, buildStageProgress} from '#web'
+import {buildStageProgress, fact} from '#web'
 import {
   isWithdrawableNote,
   type MatterState,
   matterCrumbs,
   matterNumber,
-  noteWithdrawalPath,
   matterStateBadge,
+  noteWithdrawalPath,
 } from './matter.ts'
 import type {MatterPageContext, MatterSection} from './section.ts'
-import type {MatterTable, MatterNoteTable} from './tables.ts'
+import type {MatterNoteTable, MatterTable} from './tables.ts'
 
 export const formatMatterLocation = ({
   spot,
@@ -43,7 +43,10 @@ function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t:
   })
 }
 
-export function matterPage({matter, may, lang, t}: MatterPageContext, {added, notes, files, noteFiles}: MatterPageData) {
+export function matterPage(
+  {matter, may, lang, t}: MatterPageContext,
+  {added, notes, files, noteFiles}: MatterPageData,
+) {
   const fieldFact = (name: string, value: string | null) => (value ? [fact(t(`matter.field.${name}`), value)] : [])
   const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
     fieldFact(name, matter[name] && formatDay(matter[name], lang, 'long'))

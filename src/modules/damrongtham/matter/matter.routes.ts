@@ -11,13 +11,13 @@ import {showHandedOverMatter} from '../handover/handover.routes.ts'
 import {listJoinedMatterAdditions} from '../joining/joining.store.ts'
 import {linkSection} from '../link/link.page.ts'
 import {outingSection} from '../mobile/outing.page.ts'
+import {petitionerNotificationSection} from '../notification/notification.page.ts'
 import {externalNumbersSection} from '../outside/outside.page.ts'
-import {triageSection} from '../sorting/sorting.ts'
-import {petitionerNotificationSection} from '../telling/telling.page.ts'
+import {triageSection} from '../triage/triage.ts'
+import {requireMatter} from './load.ts'
 import {matterPage} from './matter.page.ts'
 import {listMatterNotes} from './matter.store.ts'
-import {matterNumber, matterPath, matterSubject, mattersPath, matterNoteSubject} from './matter.ts'
-import {requireMatter} from './opened.ts'
+import {matterNoteSubject, matterNumber, matterPath, matterSubject, mattersPath} from './matter.ts'
 import type {MatterSection} from './section.ts'
 
 /** The sections that a matter's page shows in addition to its text and notes, in display order. */
@@ -50,7 +50,10 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)
   const reading = {deps, caller, matter, may: {keep: allows('edit'), settle: allows('settle')}, lang, t}
-  const notes = [...(await listMatterNotes(deps.db, id)), ...(await listJoinedMatterAdditions(deps.db, caller.ability, id))]
+  const notes = [
+    ...(await listMatterNotes(deps.db, id)),
+    ...(await listJoinedMatterAdditions(deps.db, caller.ability, id)),
+  ]
   const noteIds = notes.map((note) => note.id)
   const [added, files, noteFiles, panels, history] = await Promise.all([
     Promise.all(sections.map((section) => section(reading))),

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
-import {canSome, entity, buildNameLookup, type Reader, type RecordKind, visible, withEvents} from '#core'
-import {matterNumber, matterPath, matterSubject, matterNoteSubject} from './matter.ts'
+import {buildNameLookup, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {matterNoteSubject, matterNumber, matterPath, matterSubject} from './matter.ts'
 
 declare module '#core' {
   interface Permissions {

@@ -62,14 +62,25 @@ export const matterResponseDates = (matter: Days) => ({
   toldOn: matter.firstToldOn ?? matter.toldOn,
 })
 
-export const matterOutcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
+export const matterOutcomes = [
+  'solved',
+  'advised',
+  'not-solved',
+  'withdrawn',
+  'in-court',
+  'referred',
+  'rejected',
+] as const
 /**
  * The outcome of a closed matter. A `mistaken` matter was entered in error, and is excluded from statistics and
  * compliance checks.
  */
 export type MatterOutcome = (typeof matterOutcomes)[number] | 'mistaken'
 
-export const matterStateBadge = ({state, outcome}: {state: MatterState; outcome: MatterOutcome | null}, t: Translate) => ({
+export const matterStateBadge = (
+  {state, outcome}: {state: MatterState; outcome: MatterOutcome | null},
+  t: Translate,
+) => ({
   tone: outcome === 'solved' ? 'good' : !isMatterOpen({state}) ? 'neutral' : state === 'sent' ? 'info' : 'attention',
   label: t(state === 'closed' && outcome ? `matter.outcome.${outcome}` : `matter.state.${state}`),
 })

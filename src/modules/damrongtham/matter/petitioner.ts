@@ -1,6 +1,6 @@
 // The petitioner is the person who brought a matter. The name and contact details are stored encrypted.
 import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
-import {nameWithoutTitle, listPhoneNumbers, searchText} from '#thai'
+import {listPhoneNumbers, nameWithoutTitle, searchText} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
 export type PetitionerIdentity = Record<'name' | 'address' | 'phone' | 'email', string | null>
@@ -54,9 +54,14 @@ export const encryptPetitionerIdentity = (keys: Keys, matterId: string, identity
 /**
  * Decrypts a petitioner's identity. Returns null if none was given, or if it was encrypted with a different key file.
  */
-export function decryptPetitionerIdentity(keys: Keys, {matterId, identitySealed}: PetitionerTable): PetitionerIdentity | null {
+export function decryptPetitionerIdentity(
+  keys: Keys,
+  {matterId, identitySealed}: PetitionerTable,
+): PetitionerIdentity | null {
   try {
-    return identitySealed === null ? null : readJson<PetitionerIdentity>(unseal(keys, encryptionPurpose(matterId), identitySealed))
+    return identitySealed === null
+      ? null
+      : readJson<PetitionerIdentity>(unseal(keys, encryptionPurpose(matterId), identitySealed))
   } catch {
     return null
   }
@@ -68,4 +73,5 @@ export function decryptPetitionerIdentity(keys: Keys, {matterId, identitySealed}
  */
 export const revealMinutes = 15
 
-export const revealWindowStart = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
+export const revealWindowStart = (now: string): string =>
+  new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()

@@ -19,4 +19,6 @@ export type ActionLink = {name: string; label: string; href: string; next: boole
  * Builds one feature's contribution to a matter's page: panels above the next step (`top`), below it (`main`) and in
  * the sidebar (`aside`), and action links (`ways`).
  */
-export type MatterSection = (reading: MatterPageContext) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>
+export type MatterSection = (
+  reading: MatterPageContext,
+) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>

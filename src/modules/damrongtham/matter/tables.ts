@@ -1,5 +1,5 @@
 import type {Day} from '#thai'
-import type {MatterState, MatterNature, MatterOutcome, PetitionerKind, ReplyChannel} from './matter.ts'
+import type {MatterNature, MatterOutcome, MatterState, PetitionerKind, ReplyChannel} from './matter.ts'
 
 declare module '#core' {
   interface Database {

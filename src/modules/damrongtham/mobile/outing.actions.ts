@@ -6,9 +6,14 @@ import {problemAt} from '#web/fields'
 import {savePictures} from '../field/pictures.ts'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import type {OutingCancellationInput, OutingPlanInput, OutingPostponementInput, OutingResultInput} from './outing.fields.ts'
-import {outings, outingMatters, findMatterOuting} from './outing.store.ts'
-import {type OutingTable, outingSubject, serviceKey, listOutingServices} from './outing.ts'
+import type {
+  OutingCancellationInput,
+  OutingPlanInput,
+  OutingPostponementInput,
+  OutingResultInput,
+} from './outing.fields.ts'
+import {findMatterOuting, outingMatters, outings} from './outing.store.ts'
+import {listOutingServices, type OutingTable, outingSubject, serviceKey} from './outing.ts'
 
 const maxYearsFromToday = 5
 
@@ -79,7 +84,11 @@ export async function reportOuting(tx: Tx, id: string, {people, remarks, ...inpu
  * Links a matter to the outing at which it was received. An unknown outing is ignored, so that it never causes the
  * matter to be rejected.
  */
-export async function linkMatterToOuting(tx: Tx, {id, unitId}: MatterTable, {mobile}: {mobile: string | null}): Promise<void> {
+export async function linkMatterToOuting(
+  tx: Tx,
+  {id, unitId}: MatterTable,
+  {mobile}: {mobile: string | null},
+): Promise<void> {
   const outing = mobile && (await outings.one(tx.db, tx.ability, mobile))
   if (outing) await outingMatters.add(tx, {matterId: id, outingId: outing.id}, 'taken-at-outing', {unitId})
 }

@@ -5,10 +5,18 @@ import {type Day, fiscalYearOf, formatDay, type Lang, splitNonEmptyLines} from '
 import {fact} from '#web'
 import {buildPictureList} from '../field/pictures.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
-import {matterNumber, matterPath, mattersPath, matterStateBadge} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterStateBadge, mattersPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
-import {type listOutingMatters, findMatterOuting} from './outing.store.ts'
-import {mobileUnitPath, type OutingTable, outingBadge, outingPath, type ServiceCounts, parseServiceCounts, sumServiceCounts} from './outing.ts'
+import {findMatterOuting, type listOutingMatters} from './outing.store.ts'
+import {
+  mobileUnitPath,
+  type OutingTable,
+  outingBadge,
+  outingPath,
+  parseServiceCounts,
+  type ServiceCounts,
+  sumServiceCounts,
+} from './outing.ts'
 
 type OutingMatters = Awaited<ReturnType<typeof listOutingMatters>>
 type Reader = {today: Day; lang: Lang; keeps: boolean}

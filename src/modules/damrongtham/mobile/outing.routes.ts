@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {pluckIds, notFound} from '#lib'
+import {notFound, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
@@ -7,11 +7,21 @@ import {historyModel, loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, loadEarlierWorkCard, field, formGroup, loadById, parseQueryParams, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadById,
+  loadEarlierWorkCard,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {problemAt} from '#web/fields'
-import {matterSubpath, hasUnparsedField, matterForms, titleAndButton} from '../desk/matter-form.ts'
+import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {validatePictures, pictureWidgets} from '../field/pictures.ts'
+import {pictureWidgets, validatePictures} from '../field/pictures.ts'
 import {loadCentreLists} from '../lists.ts'
 import * as act from './outing.actions.ts'
 import {
@@ -23,8 +33,23 @@ import {
   serviceCountRows,
 } from './outing.fields.ts'
 import {outingCrumbs, outingName, outingPage, outingYearPage, outingYearPath} from './outing.page.ts'
-import {listOutingMatters, outings, listOutingsBetween, outingsOfYear, findMatterOuting, listEarlierUnreportedOutings} from './outing.store.ts'
-import {mobileUnitPath, type OutingTable, outingPath, outingSubject, parseServiceCounts, serviceCountFieldName, listOutingServices} from './outing.ts'
+import {
+  findMatterOuting,
+  listEarlierUnreportedOutings,
+  listOutingMatters,
+  listOutingsBetween,
+  outings,
+  outingsOfYear,
+} from './outing.store.ts'
+import {
+  listOutingServices,
+  mobileUnitPath,
+  type OutingTable,
+  outingPath,
+  outingSubject,
+  parseServiceCounts,
+  serviceCountFieldName,
+} from './outing.ts'
 
 async function requireOutingProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await findRootUnitId(db)
@@ -35,7 +60,9 @@ async function requireOutingProvince(ctx: Ctx, {db}: Deps): Promise<string> {
 function outingFormRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const group = {messages: 'outing', flashOf: (name: string) => `outing.said.${name}`}
-  const places = async (own?: OutingTable) => ({place: outingPlaceField((await loadCentreLists(db, clock.today())).places, own)})
+  const places = async (own?: OutingTable) => ({
+    place: outingPlaceField((await loadCentreLists(db, clock.today())).places, own),
+  })
   formGroup(router, deps, {...group, above: (_, t) => [{label: t('outing.many'), href: mobileUnitPath}]})('new', {
     path: outingPath('new'),
     load: (ctx) => requireOutingProvince(ctx, deps),
@@ -92,7 +119,9 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     widgets: async ({id}, t) => pictureWidgets(await listFileViews(deps, outingSubject, id, t)),
     values: (outing) => ({
       ...outing,
-      ...Object.fromEntries(parseServiceCounts(outing).map(([service, people]) => [serviceCountFieldName(service), people])),
+      ...Object.fromEntries(
+        parseServiceCounts(outing).map(([service, people]) => [serviceCountFieldName(service), people]),
+      ),
     }),
     check: async ({people = Infinity, served = [], ...input}) => [
       ...served

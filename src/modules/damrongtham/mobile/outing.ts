@@ -58,7 +58,8 @@ export const serviceCountFieldName = (service: string): string => `served-${serv
 
 export function sumServiceCounts(outings: readonly Pick<OutingTable, 'served'>[]): ServiceCounts {
   const sums = new Map<string, number>()
-  for (const [service, count] of outings.flatMap(parseServiceCounts)) sums.set(service, (sums.get(service) ?? 0) + count)
+  for (const [service, count] of outings.flatMap(parseServiceCounts))
+    sums.set(service, (sums.get(service) ?? 0) + count)
   return [...sums].sort((a, b) => b[1] - a[1])
 }
 

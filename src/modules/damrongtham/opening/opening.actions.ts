@@ -17,12 +17,18 @@ import {addMatterNote, createMatter} from '../matter/matter.actions.ts'
 import {isMatterNumberTaken, matters} from '../matter/matter.store.ts'
 import {deskPath, matterNatures} from '../matter/matter.ts'
 import {buildPetitionerIndexes} from '../matter/petitioner.ts'
+import {petitionerNotifications} from '../notification/notification.store.ts'
+import {thai} from '../notification/notification.ts'
 import {listImportMatchCandidates} from '../outside/outside.store.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {findRowDistrict, maxMatterImportRows} from '../outside/outside-form.ts'
-import {petitionerNotifications} from '../telling/telling.store.ts'
-import {thai} from '../telling/telling.ts'
-import {type OpenMatterRow, openMatterColumns, openMattersImportPath, openMatterRowSchema, validateOpenMatterRow} from './opening.ts'
+import {
+  type OpenMatterRow,
+  openMatterColumns,
+  openMatterRowSchema,
+  openMattersImportPath,
+  validateOpenMatterRow,
+} from './opening.ts'
 
 type Office = {unitId: string; lists: CentreLists; agencies: Awaited<ReturnType<typeof listRecipientAgencies>>}
 
@@ -124,7 +130,11 @@ async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row
   await addMatterNote(tx, deps, matter, {kind: isSorted ? 'sorted' : 'note', words: origin})
   if (isSorted) await matters.change(tx, matter, {state: 'ours'}, 'sorted')
   if (toldOn) {
-    const noteId = await addMatterNote(tx, deps, matter, {kind: 'told', onDay: toldOn, words: thai('openMatters.toldBefore')})
+    const noteId = await addMatterNote(tx, deps, matter, {
+      kind: 'told',
+      onDay: toldOn,
+      words: thai('openMatters.toldBefore'),
+    })
     await petitionerNotifications.add(
       tx,
       {matterId: matter.id, noteId, what: 'progress', way: 'unknown', onDay: toldOn, stands: 0},

@@ -1,13 +1,13 @@
 // The columns and row validation for importing the matters that were open when the office started using Mukda.
 import type {z} from 'zod'
 import type {Problem} from '#lib'
-import {type Column, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type Column} from '#lib/tables'
 import type {Day} from '#thai'
 import {optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {mattersPath, petitionerKinds} from '../matter/matter.ts'
-import {findRowDistrict, buildExternalImportForm, importedMatterSchema} from '../outside/outside-form.ts'
-import {thai} from '../telling/telling.ts'
+import {thai} from '../notification/notification.ts'
+import {buildExternalImportForm, findRowDistrict, importedMatterSchema} from '../outside/outside-form.ts'
 
 export const openMattersImportPath = `${mattersPath}/import`
 
@@ -28,7 +28,9 @@ export type OpenMatterRow = z.infer<typeof openMatterRowSchema>
 
 export function openMatterColumns(lists: CentreLists, agencies: Column['kind']): Column[] {
   const kinds = petitionerKinds.map((value) => ({value, label: thai(`matter.petitionerKind.${value}`)}))
-  const shared = buildExternalImportForm('', null, lists).columns.filter(({field}) => field !== 'reference' && field !== 'ours')
+  const shared = buildExternalImportForm('', null, lists).columns.filter(
+    ({field}) => field !== 'reference' && field !== 'ours',
+  )
   return [
     {field: 'reference', heading: 'เลขที่เรื่อง', also: ['เลขที่รับเรื่อง', 'เลขรับ'], kind: 'code'},
     ...shared.map((column) => (['receivedOn', 'title'].includes(column.field) ? {...column, needed: true} : column)),

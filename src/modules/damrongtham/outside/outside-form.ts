@@ -1,11 +1,11 @@
 // The columns and row schema for importing matters from an external system's workbook.
 import {z} from 'zod'
 import {translator} from '#core'
-import {type Column, type TableForm, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type Column, type TableForm} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {matterNatures} from '../matter/matter.ts'
-import {type MatterExportHeadings, translateExportHeading, externalNumberSchema} from './outside.ts'
+import {externalNumberSchema, type MatterExportHeadings, translateExportHeading} from './outside.ts'
 
 export const maxMatterImportRows = 500
 
@@ -55,7 +55,12 @@ export function buildExternalImportForm(
     (name) => [`ตำบล${name}`, `ต.${name}`],
   )
   const kinds = matterNatures.map((value) => ({value, label: t(`matter.nature.${value}`)}))
-  const column = (field: ImportedMatterField, kind: Column['kind'], also: string[], more: Partial<Column<ImportedMatterField>> = {}) => ({
+  const column = (
+    field: ImportedMatterField,
+    kind: Column['kind'],
+    also: string[],
+    more: Partial<Column<ImportedMatterField>> = {},
+  ) => ({
     field,
     heading: translateExportHeading(field, t),
     kind,

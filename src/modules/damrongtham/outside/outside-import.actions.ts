@@ -5,25 +5,40 @@ import type {Caller, Deps, Tx} from '#core'
 import {notFound, type Problem} from '#lib'
 import type {ParsedTable} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
-import {type ImportParameters, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {differingFields, type ImportHandler, type ImportParameters, readAllRowsOrReject} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {type Day, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
 import {type CentreLists, loadCentreLists} from '../lists.ts'
 import {createMatter} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterNumber, matterNatures} from '../matter/matter.ts'
+import {matterNatures, matterNumber} from '../matter/matter.ts'
 import {buildPetitionerIndexes} from '../matter/petitioner.ts'
 import {upsertExternalNumber} from './outside.actions.ts'
-import {parseExportHeadings, findExportLayout, listImportMatchCandidates, listExternalNumbersByKey} from './outside.store.ts'
-import {normaliseExternalNumber, type ExternalSystem, requireEditableProvince, externalSystemPath} from './outside.ts'
-import {findRowDistrict, type ImportedMatterField, buildExternalImportForm, type ImportedMatterRow, importedMatterSchema} from './outside-form.ts'
+import {
+  findExportLayout,
+  listExternalNumbersByKey,
+  listImportMatchCandidates,
+  parseExportHeadings,
+} from './outside.store.ts'
+import {type ExternalSystem, externalSystemPath, normaliseExternalNumber, requireEditableProvince} from './outside.ts'
+import {
+  buildExternalImportForm,
+  findRowDistrict,
+  type ImportedMatterField,
+  type ImportedMatterRow,
+  importedMatterSchema,
+} from './outside-form.ts'
 
 /**
  * Builds the workbook import for one external system.
  * @throws Refusal not-found
  */
-export async function externalMattersIntake(deps: Deps, {ability}: Caller, {system = ''}: ImportParameters): Promise<ImportHandler<ImportedMatterField>> {
+export async function externalMattersIntake(
+  deps: Deps,
+  {ability}: Caller,
+  {system = ''}: ImportParameters,
+): Promise<ImportHandler<ImportedMatterField>> {
   const {db} = deps
   const today = deps.clock.today()
   const outside = {unitId: requireEditableProvince(ability), systemName: system}
@@ -58,7 +73,13 @@ type MatchContext = {keys: Map<string | null, string>; like: CandidateMatter[]; 
 
 const alreadyKnownVerdict = {is: 'known'} as const
 
-async function evaluateRows(tx: Tx, deps: Deps, outside: ExternalSystem, {rows}: ParsedTable<ImportedMatterField>, lists: CentreLists) {
+async function evaluateRows(
+  tx: Tx,
+  deps: Deps,
+  outside: ExternalSystem,
+  {rows}: ParsedTable<ImportedMatterField>,
+  lists: CentreLists,
+) {
   const read = rows.map(({values}) => {
     const problems = validateRowSchema(values)
     const sound = Object.entries(values).filter(([name]) => !problems.some(({field}) => field === name))
@@ -68,7 +89,9 @@ async function evaluateRows(tx: Tx, deps: Deps, outside: ExternalSystem, {rows}:
   const keys = all(({reference}) => reference && normaliseExternalNumber(reference))
   const numbers = all(({ours}) => Number.parseInt(normaliseExternalNumber(ours ?? '').slice(0, 9), 10) || null)
   const context = {
-    keys: new Map((await listExternalNumbersByKey(tx.db, outside, keys)).map((each) => [each.referenceKey, each.matterId])),
+    keys: new Map(
+      (await listExternalNumbersByKey(tx.db, outside, keys)).map((each) => [each.referenceKey, each.matterId]),
+    ),
     like: await listImportMatchCandidates(
       tx.db,
       outside,
@@ -102,7 +125,12 @@ function validateRowSchema(values: object): Problem[] {
 
 type ReportProblem = (field: ImportedMatterField, name: string) => Verdict
 
-function classifyRow(input: ImportedMatterRow, context: MatchContext, deps: Deps, reportProblem: ReportProblem): Verdict {
+function classifyRow(
+  input: ImportedMatterRow,
+  context: MatchContext,
+  deps: Deps,
+  reportProblem: ReportProblem,
+): Verdict {
   const key = input.reference && normaliseExternalNumber(input.reference)
   const linkToMatter = (matter: CandidateMatter): Verdict => {
     matter.referenceKey = key
@@ -146,7 +174,13 @@ function validateNewRow(input: ImportedMatterRow, {today, lists}: MatchContext, 
 
 const maxTitleLength = 120
 
-async function importRows(tx: Tx, deps: Deps, outside: ExternalSystem, rows: readonly EvaluatedRow[], lists: CentreLists) {
+async function importRows(
+  tx: Tx,
+  deps: Deps,
+  outside: ExternalSystem,
+  rows: readonly EvaluatedRow[],
+  lists: CentreLists,
+) {
   const {unitId, systemName} = outside
   const counts = {added: 0, tied: 0, known: 0}
   const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName

@@ -2,18 +2,37 @@ import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {matters} from '../matter/matter.store.ts'
-import {findExportLayout, externalExportLayouts, findExternalNumber, listExternalNumbersByKey, externalNumbers} from './outside.store.ts'
-import {type MatterExportHeadings, normaliseExternalNumber, type ExternalSystem, type ExternalNumberTable} from './outside.ts'
+import {
+  externalExportLayouts,
+  externalNumbers,
+  findExportLayout,
+  findExternalNumber,
+  listExternalNumbersByKey,
+} from './outside.store.ts'
+import {
+  type ExternalNumberTable,
+  type ExternalSystem,
+  type MatterExportHeadings,
+  normaliseExternalNumber,
+} from './outside.ts'
 
 type Changes = Partial<Pick<ExternalNumberTable, 'reference' | 'keyedOn' | 'keyedVersion'>>
 
 /**
  * Creates or updates a matter's number and entry status in an external system. The caller must hold the province lock.
  */
-export async function upsertExternalNumber(tx: Tx, outside: ExternalSystem, matterId: string, changes: Changes): Promise<void> {
+export async function upsertExternalNumber(
+  tx: Tx,
+  outside: ExternalSystem,
+  matterId: string,
+  changes: Changes,
+): Promise<void> {
   const existing = await findExternalNumber(tx.db, matterId, outside.systemName)
   const {reference} = changes
-  const input = {...changes, ...(reference !== undefined && {referenceKey: reference && normaliseExternalNumber(reference)})}
+  const input = {
+    ...changes,
+    ...(reference !== undefined && {referenceKey: reference && normaliseExternalNumber(reference)}),
+  }
   const verb = changes.keyedOn ? 'keyed' : 'numbered'
   if (existing ? !hasChangedFields(existing, input) : !reference && !changes.keyedOn) return
   if (existing) await externalNumbers.change(tx, existing, input, verb)
@@ -24,17 +43,29 @@ export async function upsertExternalNumber(tx: Tx, outside: ExternalSystem, matt
  * An update to one matter's external record. `seen` is the matter version that the user entered in the external system,
  * or null. `was` is the version of the external number's row that the form showed.
  */
-export type ExternalNumberUpdate = {id: string; seen: number | null; reference?: string | null; field: string; was?: number}
+export type ExternalNumberUpdate = {
+  id: string
+  seen: number | null
+  reference?: string | null
+  field: string
+  was?: number
+}
 
 /**
  * Saves external numbers and marks matters as entered in the external system, all or none. A matter that changed after
  * the user saw it remains pending.
  * @throws Refusal invalid if another matter has the number; conflict
  */
-export async function saveExternalNumbers(tx: Tx, outside: ExternalSystem, all: readonly ExternalNumberUpdate[]): Promise<void> {
+export async function saveExternalNumbers(
+  tx: Tx,
+  outside: ExternalSystem,
+  all: readonly ExternalNumberUpdate[],
+): Promise<void> {
   await lockProvince(tx.db, outside.unitId)
   const keys = all.flatMap(({reference}) => (reference ? normaliseExternalNumber(reference) : []))
-  const owners = new Map((await listExternalNumbersByKey(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
+  const owners = new Map(
+    (await listExternalNumbersByKey(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]),
+  )
   const problems: Problem[] = []
   for (const {id, seen, reference, field, was} of all) {
     // Skip a matter that was handed over to HR after the list was displayed.
@@ -57,10 +88,20 @@ export async function saveExternalNumbers(tx: Tx, outside: ExternalSystem, all: 
  * Saves the column headings of the export to an external system.
  * @throws Refusal conflict if another user changed them in the meantime
  */
-export async function saveExportHeadings(tx: Tx, outside: ExternalSystem, headings: MatterExportHeadings, version: number): Promise<void> {
+export async function saveExportHeadings(
+  tx: Tx,
+  outside: ExternalSystem,
+  headings: MatterExportHeadings,
+  version: number,
+): Promise<void> {
   tx.require('edit', 'OutsideLayout', outside)
   await lockProvince(tx.db, outside.unitId)
   const existing = await findExportLayout(tx.db, outside)
   if ((existing?.version ?? 0) !== version) throw conflict('refusal.changed')
-  await externalExportLayouts.put(tx, existing, {...outside, headings: JSON.stringify(headings)}, existing ? 'changed' : 'added')
+  await externalExportLayouts.put(
+    tx,
+    existing,
+    {...outside, headings: JSON.stringify(headings)},
+    existing ? 'changed' : 'added',
+  )
 }

@@ -2,12 +2,12 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {readSetting} from '#services/settings'
-import {type FieldDefinition, type FormState, formModel, buildPager} from '#web'
+import {buildPager, type FieldDefinition, type FormState, formModel} from '#web'
 import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
 import {progressByMatterState} from '../report/report.ts'
 import {listExternalNumbers, type UnsyncedMatter} from './outside.store.ts'
-import {maxExternalNumberLength, externalNumberPath, type MatterExportField, externalSystemPath} from './outside.ts'
+import {externalNumberPath, externalSystemPath, type MatterExportField, maxExternalNumberLength} from './outside.ts'
 
 export const unsyncedMattersPageSize = 50
 
@@ -43,7 +43,11 @@ export function unsyncedMattersPage(
   const ticked = [formState.values?.keyed ?? []].flat()
   const here = externalSystemPath(system)
   const last = rows.length > unsyncedMattersPageSize ? shown.at(-1) : undefined
-  const link = (name: string, end: string, icon: string) => ({label: t(name), href: externalSystemPath(system, end), icon})
+  const link = (name: string, end: string, icon: string) => ({
+    label: t(name),
+    href: externalSystemPath(system, end),
+    icon,
+  })
   return {
     title: t('outside.many'),
     crumbs: externalSystemCrumbs(system, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
@@ -105,7 +109,9 @@ export const externalNumbersSection: MatterSection = async ({deps: {db, clock}, 
       reference,
       note: keyedOn ? t(note, {day: keyedOn}) : t('outside.new'),
       href:
-        may.keep && systems.includes(system) ? `${externalNumberPath(matter.id)}?system=${encodeURIComponent(system)}` : null,
+        may.keep && systems.includes(system)
+          ? `${externalNumberPath(matter.id)}?system=${encodeURIComponent(system)}`
+          : null,
     }
   })
   return items.length > 0 ? {aside: {view: 'damrongtham/outside/_numbers', model: {items}}} : {}

@@ -1,31 +1,52 @@
 import {type Deps, translator} from '#core'
-import {conflict, idPattern, pluckIds, invalidField, notFound} from '#lib'
+import {conflict, idPattern, invalidField, notFound, pluckIds} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {buildImportFormOptions, tableUploadField} from '#services/imports'
-import {maxDirectExportRows, exportSheetFile} from '#services/lists'
+import {exportSheetFile, maxDirectExportRows} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, type RequestState, sendWorkbook, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  parseQueryParams,
+  type RequestState,
+  type Routes,
+  sendWorkbook,
+  translatorFor,
+} from '#web'
 import {problemAt, wholeNumber} from '#web/fields'
 import {findMattersWithBars} from '../concern/concern.store.ts'
-import {matterForms, idCheckboxesField} from '../desk/matter-form.ts'
+import {idCheckboxesField, matterForms} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {requireMatter} from '../matter/opened.ts'
+import {requireMatter} from '../matter/load.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import {redactProtectedPetitioners} from '../petitioner/naming.ts'
 import {listPetitioners} from '../petitioner/petitioner.store.ts'
 import {saveExportHeadings, saveExternalNumbers} from './outside.actions.ts'
-import {buildMatterExportCells, externalNumberFieldName, externalSystemCrumbs, unsyncedMattersPageSize, unsyncedMattersPage} from './outside.page.ts'
-import {countUnsyncedMatters, parseExportHeadings, findExportLayout, listUnsyncedMatters, findExternalNumber} from './outside.store.ts'
 import {
-  maxExternalNumberLength,
+  buildMatterExportCells,
+  externalNumberFieldName,
+  externalSystemCrumbs,
+  unsyncedMattersPage,
+  unsyncedMattersPageSize,
+} from './outside.page.ts'
+import {
+  countUnsyncedMatters,
+  findExportLayout,
+  findExternalNumber,
+  listUnsyncedMatters,
+  parseExportHeadings,
+} from './outside.store.ts'
+import {
+  defaultExportHeadings,
   externalNumberPath,
-  externalSystemsPath,
   externalNumberSchema,
-  requireEditableProvince,
+  externalSystemPath,
+  externalSystemsPath,
   type MatterExportField,
   matterExportFields,
-  externalSystemPath,
-  defaultExportHeadings,
+  maxExternalNumberLength,
+  requireEditableProvince,
 } from './outside.ts'
 import {maxMatterImportRows} from './outside-form.ts'
 
@@ -50,7 +71,10 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
         listUnsyncedMatters(db, ability, outside, after, unsyncedMattersPageSize + 1),
         countUnsyncedMatters(db, ability, outside),
       ])
-      return {...unsyncedMattersPage({...names, rows, total, after}, state, t), tabs: centreTabs(ability, externalSystemsPath, t)}
+      return {
+        ...unsyncedMattersPage({...names, rows, total, after}, state, t),
+        tabs: centreTabs(ability, externalSystemsPath, t),
+      }
     },
     async run(tx, {outside}, {keyed, numbers}) {
       // Each checkbox value is a matter ID, a dot and the matter version that was displayed.
@@ -60,7 +84,12 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
       const ids = [...new Set([...seen.keys(), ...typed.keys()])]
       if (ids.length === 0 || ids.length > unsyncedMattersPageSize)
         throw invalidField('keyed', 'outside.problem.tick', {most: unsyncedMattersPageSize})
-      const all = ids.map((id) => ({id, seen: seen.get(id) ?? null, field: externalNumberFieldName(id), reference: typed.get(id)}))
+      const all = ids.map((id) => ({
+        id,
+        seen: seen.get(id) ?? null,
+        field: externalNumberFieldName(id),
+        reference: typed.get(id),
+      }))
       await saveExternalNumbers(tx, outside, all)
       return ids.length
     },
@@ -69,14 +98,17 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
   form('layout', {
     path: `${externalSystemsPath}/columns`,
     fields: headingFields,
-    values: async ({outside}) => parseExportHeadings(await findExportLayout(db, outside)) ?? defaultExportHeadings(translator('th')),
+    values: async ({outside}) =>
+      parseExportHeadings(await findExportLayout(db, outside)) ?? defaultExportHeadings(translator('th')),
     version: async ({outside}) => (await findExportLayout(db, outside))?.version ?? 0,
     lead: ({system}) => ({system}),
     page: ({system}, t) => ({verb: t('outside.save'), action: externalSystemPath(system, '/columns')}),
     check: (input) => [
       ...(input.ours === null && input.reference === null ? [problemAt('ours', 'outside.problem.noNumberColumn')] : []),
       ...matterExportFields
-        .filter((name, at) => input[name] && matterExportFields.slice(0, at).some((other) => input[other] === input[name]))
+        .filter(
+          (name, at) => input[name] && matterExportFields.slice(0, at).some((other) => input[other] === input[name]),
+        )
         .map((name) => problemAt(name, 'outside.problem.sameHeading')),
     ],
     run: (tx, {outside}, headings, {version}) => saveExportHeadings(tx, outside, headings, version),
@@ -127,7 +159,11 @@ const headingFields = Object.fromEntries(matterExportFields.map((name) => [name,
 >
 
 const numberRows = (keys: string[]) =>
-  field.rows({keys, fieldsOf: () => ({number: field.hidden(externalNumberSchema)}), nameOf: (_, id) => externalNumberFieldName(id)})
+  field.rows({
+    keys,
+    fieldsOf: () => ({number: field.hidden(externalNumberSchema)}),
+    nameOf: (_, id) => externalNumberFieldName(id),
+  })
 
 /** Lists the IDs of the matters whose external number the user changed in the form. */
 const changedNumbers = (body: RequestState['body']) =>
@@ -163,7 +199,10 @@ async function exportUnsyncedMatters(ctx: Ctx, deps: Deps): Promise<void> {
       const isWithheld = barred.has(row.id) || row.centreOnly === 1
       const hide = (text: string) =>
         isWithheld ? t('outside.withheld') : redactProtectedPetitioners(text, byMatter.get(row.id) ?? [])
-      const cells = buildMatterExportCells({...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)}, t)
+      const cells = buildMatterExportCells(
+        {...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)},
+        t,
+      )
       yield columns.map((name) => cells[name])
     }
     if (some.length === maxMatterImportRows) yield* rows(some.at(-1)?.id)

@@ -2,7 +2,7 @@ import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} fr
 import {readJson} from '#lib'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import type {MatterExportHeadings, ExternalSystem} from './outside.ts'
+import type {ExternalSystem, MatterExportHeadings} from './outside.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -90,7 +90,13 @@ export async function countUnsyncedMatters(db: Reader, ability: Ability, outside
 }
 
 /** Lists a page of the matters that still have to be entered or updated in an external system, newest first. */
-export const listUnsyncedMatters = (db: Reader, ability: Ability, outside: ExternalSystem, after: string | null, limit: number) =>
+export const listUnsyncedMatters = (
+  db: Reader,
+  ability: Ability,
+  outside: ExternalSystem,
+  after: string | null,
+  limit: number,
+) =>
   selectUnsyncedMatters(db, ability, outside)
     .selectAll('matter')
     .select(['there.reference', 'there.keyedOn'])
@@ -102,7 +108,12 @@ export const listUnsyncedMatters = (db: Reader, ability: Ability, outside: Exter
 export type UnsyncedMatter = Awaited<ReturnType<typeof listUnsyncedMatters>>[number]
 
 /** Lists the matters that imported rows might match, by receipt date or by matter number. */
-export const listImportMatchCandidates = (db: Reader, {unitId, systemName}: ExternalSystem, days: string[], numbers: number[]) =>
+export const listImportMatchCandidates = (
+  db: Reader,
+  {unitId, systemName}: ExternalSystem,
+  days: string[],
+  numbers: number[],
+) =>
   db
     .selectFrom('matter')
     .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')

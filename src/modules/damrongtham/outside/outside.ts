@@ -1,6 +1,6 @@
 // Tracks which matters have been entered in external systems, such as 1567. Nothing is sent automatically: officers
 // enter the matters there by hand.
-import {type Ability, listPermissionBranches, can, type Translate} from '#core'
+import {type Ability, can, listPermissionBranches, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {optionalNumberText} from '#web/fields'
@@ -45,7 +45,8 @@ export const externalSystemPath = (system: string, end = ''): string =>
 export const externalNumberPath = (matterId: string): string => `${matterPath(matterId)}/outside`
 
 /** Normalises an external number for comparison: Arabic digits, no spaces and lower case. */
-export const normaliseExternalNumber = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()
+export const normaliseExternalNumber = (reference: string): string =>
+  arabicDigits(reference).replace(/\s/g, '').toLowerCase()
 
 export const maxExternalNumberLength = 40
 export const externalNumberSchema = optionalNumberText(maxExternalNumberLength)
@@ -90,4 +91,6 @@ export const translateExportHeading = (field: string, t: Translate): string => t
  * enables that column.
  */
 export const defaultExportHeadings = (t: Translate) =>
-  Object.fromEntries(matterExportFields.map((field) => [field, field === 'what' ? null : translateExportHeading(field, t)])) as MatterExportHeadings
+  Object.fromEntries(
+    matterExportFields.map((field) => [field, field === 'what' ? null : translateExportHeading(field, t)]),
+  ) as MatterExportHeadings

@@ -1,7 +1,7 @@
 // Calculates the explanation letters that are owed for a delayed permit application. The compliance rule and the tasks
 // use the same list.
 import type {Deps, Reader} from '#core'
-import {type IntervalOccurrence, intervalOccurrences, type DutyRound, loadRecordsBeginDates} from '#modules/compliance'
+import {type DutyRound, type IntervalOccurrence, intervalOccurrences, loadRecordsBeginDates} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {CounterDeadlines} from '../counter/law.ts'
 import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
@@ -22,7 +22,11 @@ export const wasPermitDelayed = ({dueOn, decidedOn}: PermitRequestTable, today: 
  * Reads the date on which the centre's records begin. Returns null if no application is delayed, because only delayed
  * applications need that date.
  */
-export async function readPermitRecordsStart({clock, modules}: Deps, db: Reader, requests: readonly PermitRequestTable[]) {
+export async function readPermitRecordsStart(
+  {clock, modules}: Deps,
+  db: Reader,
+  requests: readonly PermitRequestTable[],
+) {
   const today = clock.today()
   if (!requests.some((request) => wasPermitDelayed(request, today))) return null
   return (await loadRecordsBeginDates(db, modules, today)).get('permission-request') ?? null

@@ -6,9 +6,9 @@ import {inThaiOrder} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
-import {formatManualFee, manualModel, buildPermitTabs, permitListCrumb} from './permission.page.ts'
+import {buildPermitTabs, formatManualFee, manualModel, permitListCrumb} from './permission.page.ts'
 import {listCurrentManuals, listManualEditions, permitManuals} from './permission.store.ts'
-import {parseJsonStringList, manualPath, permitManualSubject, manualsPath, publicManualsPath} from './permission.ts'
+import {manualPath, manualsPath, parseJsonStringList, permitManualSubject, publicManualsPath} from './permission.ts'
 import type {ManualTable} from './tables.ts'
 
 const manualCrumbs = (t: Translate) => [permitListCrumb(t), {label: t('manual.many'), href: manualsPath}]
@@ -56,7 +56,11 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       return editable(ctx)
     },
     ...shared,
-    values: (old) => ({...old, steps: parseJsonStringList(old.steps).join('\n'), papers: parseJsonStringList(old.papers).join('\n')}),
+    values: (old) => ({
+      ...old,
+      steps: parseJsonStringList(old.steps).join('\n'),
+      papers: parseJsonStringList(old.papers).join('\n'),
+    }),
     page: ({id}, t) => ({...formLabels('manual.revise', t), back: manualPath(id)}),
     run: (tx, {id}, input) => reviseManual(tx, id, input),
   })

@@ -11,15 +11,27 @@ import {readPermitRecordsStart} from './explanations.ts'
 import type {DelayCorrectionInput, ManualInput, PermitCorrectionInput, PermitRequestInput} from './permission.fields.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
-import {permitDelays, listPermitDelays, loadPermitManual, permitManuals, nextPermitRequestNumber, permitRequests} from './permission.store.ts'
-import {type PermitCase, applicantEncryptionPurpose, hasResultLetter, parseJsonStringList} from './permission.ts'
+import {
+  listPermitDelays,
+  loadPermitManual,
+  nextPermitRequestNumber,
+  permitDelays,
+  permitManuals,
+  permitRequests,
+} from './permission.store.ts'
+import {applicantEncryptionPurpose, hasResultLetter, type PermitCase, parseJsonStringList} from './permission.ts'
 import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
 
 /**
  * Registers a permit application, and issues the note that confirms it is complete or lists the missing documents.
  * @returns the application's ID
  */
-export async function receivePermitRequest(tx: Tx, deps: Deps, manualId: string, input: PermitRequestInput): Promise<string> {
+export async function receivePermitRequest(
+  tx: Tx,
+  deps: Deps,
+  manualId: string,
+  input: PermitRequestInput,
+): Promise<string> {
   const manual = await permitManuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const {applicant, contact, receivedOn, supplyBy} = input
@@ -67,7 +79,6 @@ export async function recordPermitStep(
   const it = await loadPermitCase(deps, tx.db, await permitRequests.lockForUpdate(tx, id, 'edit', null))
   await takeStep(tx, deps, requireNamedEntry(permitSteps, name), {...it, today: tx.today}, it.request.version, body)
 }
-
 
 type RequestStep = TakenStep & {changes?: Partial<PermitRequestTable>; delay?: PermitDelayTable}
 
@@ -118,7 +129,13 @@ export const permitStepWithdrawal = permitRequests.withdrawal({
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
     for (const {delay} of steps)
       if (delay) await permitDelays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)
-    await permitRequests.change(tx, request, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
+    await permitRequests.change(
+      tx,
+      request,
+      Object.assign({}, ...steps.map(({changes}) => changes)),
+      'step-withdrawn',
+      more,
+    )
   },
 })
 
@@ -162,7 +179,11 @@ export const permitDelayCorrection = permitDelays.correction({
   async apply(tx, delay, {reason, ...input}: DelayCorrectionInput, {deps, parent: request}) {
     await permitDelays.change(tx, delay, input, 'corrected', {unitId: request.unitId, reason})
     await permitRequests.update(tx, request, {})
-    await archiveIssuedDocument(tx, deps, permitTemplates.delay, delay.id, {on: input.explainedOn, reason, isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, permitTemplates.delay, delay.id, {
+      on: input.explainedOn,
+      reason,
+      isSamePaper: true,
+    })
   },
 })
 

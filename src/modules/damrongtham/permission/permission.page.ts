@@ -2,18 +2,18 @@ import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {dueCallout} from '../counter/law.ts'
-import {correctionPaths, availableStepLinks} from '../counter/step.ts'
+import {availableStepLinks, correctionPaths} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {permitSteps} from './permission.steps.ts'
 import {
-  type PermitCase,
   applicantEncryptionPurpose,
   delayCorrectionPath,
-  listPermitDeadlines,
   hasResultLetter,
-  parseJsonStringList,
+  listPermitDeadlines,
   manualPath,
   manualsPath,
+  type PermitCase,
+  parseJsonStringList,
   permitRequestBadge,
   permitRequestPath,
   permitRequestsPath,

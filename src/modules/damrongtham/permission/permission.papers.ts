@@ -5,10 +5,25 @@ import {notFound, orNotFound} from '#lib'
 import {headingBlock, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatBaht} from '#thai'
-import {buildCounterDocument, counterDocumentView, buildCounterLetters, labelledValuesBlock, type CounterDocumentPart, longDay, numberedParagraphs} from '../counter/paper.ts'
+import {
+  buildCounterDocument,
+  buildCounterLetters,
+  type CounterDocumentPart,
+  counterDocumentView,
+  labelledValuesBlock,
+  longDay,
+  numberedParagraphs,
+} from '../counter/paper.ts'
 import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {permitDelayById, permitDelays, listPermitDelays, loadPermitManual, permitRequestById, permitRequests} from './permission.store.ts'
+import {
+  listPermitDelays,
+  loadPermitManual,
+  permitDelayById,
+  permitDelays,
+  permitRequestById,
+  permitRequests,
+} from './permission.store.ts'
 import {hasResultLetter, parseJsonStringList, permitRequestPath, permitRequestSubject} from './permission.ts'
 import {buildPermitDelayLetters, buildPermitResultLetter} from './permission.wording.ts'
 import type {ManualTable, PermitRequestTable} from './tables.ts'
@@ -57,9 +72,15 @@ function buildReceiptNote(request: PermitRequestTable, manual: ManualTable): [Co
           ? [
               headingBlock('เอกสารที่ยังขาดหรือต้องแก้ไข'),
               ...numberedParagraphs(gaps),
-              textBlock(`โปรดยื่นภายในวันที่ ${longDay(supplyBy)} มิฉะนั้นจะคืนคำขอ เมื่อยื่นครบตามบันทึกนี้แล้ว ${noFurtherDocumentsText}`),
+              textBlock(
+                `โปรดยื่นภายในวันที่ ${longDay(supplyBy)} มิฉะนั้นจะคืนคำขอ เมื่อยื่นครบตามบันทึกนี้แล้ว ${noFurtherDocumentsText}`,
+              ),
             ]
-          : [textBlock(`คำขอและเอกสารครบถ้วน กำหนดพิจารณาแล้วเสร็จภายในวันที่ ${longDay(dueOn ?? receivedOn)} และ${noFurtherDocumentsText}`)]),
+          : [
+              textBlock(
+                `คำขอและเอกสารครบถ้วน กำหนดพิจารณาแล้วเสร็จภายในวันที่ ${longDay(dueOn ?? receivedOn)} และ${noFurtherDocumentsText}`,
+              ),
+            ]),
       ],
       signers: [
         ['ผู้ยื่นคำขอ', applicant],
@@ -74,7 +95,14 @@ const noteTemplate: DocumentTemplate = {
   view: counterDocumentView,
   async draw(deps, db, id) {
     const request = await permitRequestById(db, id)
-    return request ? buildCounterDocument(deps, db, documentContext(request), buildReceiptNote(request, await loadPermitManual(db, request.manualId))) : null
+    return request
+      ? buildCounterDocument(
+          deps,
+          db,
+          documentContext(request),
+          buildReceiptNote(request, await loadPermitManual(db, request.manualId)),
+        )
+      : null
   },
   async requireAuthor(_, db, caller, id) {
     const {record} = await requireEditable(db, caller, id)
@@ -93,7 +121,12 @@ const resultTemplate: DocumentTemplate = {
     const request = await permitRequestById(db, id)
     const letter = request && buildPermitResultLetter(request, await loadPermitManual(db, request.manualId))
     if (!request || !letter) return null
-    return buildCounterLetters(deps, db, {...documentContext(request), name: resultTemplate.name, subjectId: id, on}, letter)
+    return buildCounterLetters(
+      deps,
+      db,
+      {...documentContext(request), name: resultTemplate.name, subjectId: id, on},
+      letter,
+    )
   },
   async requireAuthor(_, db, caller, id) {
     const {request, record} = await requireEditable(db, caller, id)
@@ -120,7 +153,12 @@ const delayTemplate: DocumentTemplate = {
     const request = delay && (await permitRequestById(db, delay.requestId))
     if (!delay || !request) return null
     const letters = buildPermitDelayLetters(request, await loadPermitManual(db, request.manualId), delay)
-    return buildCounterLetters(deps, db, {...documentContext(request), name: delayTemplate.name, subjectId: id, on}, letters)
+    return buildCounterLetters(
+      deps,
+      db,
+      {...documentContext(request), name: delayTemplate.name, subjectId: id, on},
+      letters,
+    )
   },
   async requireAuthor(_, db, caller, id) {
     const {requestId} = orNotFound(await permitDelayById(db, id))
@@ -130,7 +168,12 @@ const delayTemplate: DocumentTemplate = {
     return {record, href: `${permitRequestPath(requestId)}/papers/delay?round=${round}`, stage: 'unsigned'}
   },
   async recordNumber(tx, deps, id, {letter, signedOn}) {
-    const request = await permitRequests.lockForUpdate(tx, orNotFound(await permitDelayById(tx.db, id)).requestId, 'edit', null)
+    const request = await permitRequests.lockForUpdate(
+      tx,
+      orNotFound(await permitDelayById(tx.db, id)).requestId,
+      'edit',
+      null,
+    )
     const all = await listPermitDelays(tx.db, [request.id])
     const at = all.findIndex((each) => each.id === id)
     assertSignedBetween(

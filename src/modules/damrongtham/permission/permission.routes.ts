@@ -7,15 +7,15 @@ import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
+  buildPager,
   type Ctx,
   correctionForm,
   field,
   formGroup,
   listPage,
   loadById,
-  pageHead,
-  buildPager,
   loadRecordPanels,
+  pageHead,
   parseQueryParams,
   type Routes,
   show,
@@ -27,37 +27,43 @@ import {problemAt} from '#web/fields'
 import {
   correctionPaths,
   requireNamedEntry,
-  validateDateOrder,
-  takenStepWidget,
   stepConsequences,
   stepForm,
   stepWithdrawalFields,
+  takenStepWidget,
+  validateDateOrder,
 } from '../counter/step.ts'
 import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {listDelayExplanationRounds} from './explanations.ts'
 import {manualRoutes} from './manual.routes.ts'
 import {
+  listRecordedPermitSteps,
   loadPermitCase,
   permitDelayCorrection,
-  receivePermitRequest,
   permitRequestCorrection,
   permitStepWithdrawal,
-  listRecordedPermitSteps,
+  receivePermitRequest,
   recordPermitStep,
 } from './permission.actions.ts'
 import {delayCorrectionFields, permitCorrectionFields, permitRequestFields} from './permission.fields.ts'
-import {permitRequestPage, buildPermitTabs, permitListCrumb} from './permission.page.ts'
+import {buildPermitTabs, permitListCrumb, permitRequestPage} from './permission.page.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
-import {listPermitDelays, permitManuals, permitRequestById, permitRequests, listPermitRequests} from './permission.store.ts'
 import {
-  type PermitCase,
+  listPermitDelays,
+  listPermitRequests,
+  permitManuals,
+  permitRequestById,
+  permitRequests,
+} from './permission.store.ts'
+import {
   delayCorrectionPath,
   listPermitDeadlines,
-  parseJsonStringList,
   manualPath,
   manualsPath,
+  type PermitCase,
+  parseJsonStringList,
   permitRequestBadge,
   permitRequestPath,
   permitRequestSubject,
@@ -162,7 +168,12 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const request = await loadById(deps, permitRequests, 'edit')(ctx)
       const name = String(ctx.params.step)
-      return {...request, name, step: requireNamedEntry(permitSteps, name), it: await loadPermitCase(deps, deps.db, request)}
+      return {
+        ...request,
+        name,
+        step: requireNamedEntry(permitSteps, name),
+        it: await loadPermitCase(deps, deps.db, request),
+      }
     },
     ...stepForm<PermitCase>(deps, 'permission', recordPermitStep),
     widgets: ({it}, t) => roundWidget(listDelayExplanationRounds(it), t),
@@ -224,7 +235,8 @@ async function loadList(ctx: Ctx, deps: Deps) {
     badge: permitRequestBadge(row, today, t),
   }))
   const filter = {ended: tab === 'ended' ? 'yes' : null}
-  const next = rows.length > pageSize ? withQuery(permitRequestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
+  const next =
+    rows.length > pageSize ? withQuery(permitRequestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
   const place = {
     ...pageHead(t('permission.many')),
     lead: t(`permission.lead.${tab}`),
@@ -276,7 +288,9 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   if (destroyedOn) throw notFound()
   const form = requireNamedEntry(permitTemplates, ctx.params.paper)
   const subjectId =
-    form === permitTemplates.delay ? (await listPermitDelays(deps.db, [id]))[Number(parseQueryParams(ctx).round) - 1]?.id : id
+    form === permitTemplates.delay
+      ? (await listPermitDelays(deps.db, [id]))[Number(parseQueryParams(ctx).round) - 1]?.id
+      : id
   if (!subjectId) throw notFound()
   await showIssuedDocument(ctx, deps, form, subjectId)
 }

@@ -8,22 +8,23 @@ import {field, plainOptions} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {
   actDayWithin,
+  type CaseSteps,
   counterLetterNumberField,
+  createStepDefiner,
   longTextField,
   optionalActDayWithin,
   optionalDayWithin,
   validateDateOrder,
-  type CaseSteps,
-  createStepDefiner,
 } from '../counter/step.ts'
 import {listDelayExplanationRounds, wasPermitDelayed} from './explanations.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitDelays, permitRequests} from './permission.store.ts'
-import {type PermitCase, isPermitOverdue, parseJsonStringList} from './permission.ts'
+import {isPermitOverdue, type PermitCase, parseJsonStringList} from './permission.ts'
 
 const step = createStepDefiner<PermitCase>()
 
-const latestStepDate = ({request, delays}: PermitCase) => delays.at(-1)?.explainedOn ?? request.completeOn ?? request.receivedOn
+const latestStepDate = ({request, delays}: PermitCase) =>
+  delays.at(-1)?.explainedOn ?? request.completeOn ?? request.receivedOn
 
 const documentsStep = step({
   offered: ({request}) => request.state === 'incomplete' && 'next',
@@ -38,7 +39,12 @@ const documentsStep = step({
   async take(tx, _deps, {request, manual}, {brought, broughtOn}) {
     const left = parseJsonStringList(request.lacking).filter((document) => !brought.includes(document))
     const complete = {state: 'complete', completeOn: broughtOn, dueOn: addDays(broughtOn, manual.days)} as const
-    await permitRequests.change(tx, request, {lacking: JSON.stringify(left), ...(left.length === 0 && complete)}, 'supplied')
+    await permitRequests.change(
+      tx,
+      request,
+      {lacking: JSON.stringify(left), ...(left.length === 0 && complete)},
+      'supplied',
+    )
   },
 })
 
@@ -50,7 +56,10 @@ const delayStep = step({
   offered: (it) =>
     isPermitOverdue(it)
       ? 'next'
-      : wasPermitDelayed(it.request, it.today) && it.request.decision !== 'mistaken' && !it.request.destroyedOn && 'also',
+      : wasPermitDelayed(it.request, it.today) &&
+        it.request.decision !== 'mistaken' &&
+        !it.request.destroyedOn &&
+        'also',
   fields: ({request, today}) => ({
     why: longTextField({}),
     expectedOn: optionalDayWithin(request.dueOn, null),
@@ -127,4 +136,11 @@ const withdrawalStep = step({
   },
 })
 
-export const permitSteps: CaseSteps<PermitCase> = {papers: documentsStep, delay: delayStep, decision: decisionStep, telling: notificationStep, return: returnStep, withdrawal: withdrawalStep}
+export const permitSteps: CaseSteps<PermitCase> = {
+  papers: documentsStep,
+  delay: delayStep,
+  decision: decisionStep,
+  telling: notificationStep,
+  return: returnStep,
+  withdrawal: withdrawalStep,
+}

@@ -1,10 +1,10 @@
 import {
   type Abilities,
   type Ability,
-  type RecordBatch,
-  entity,
   buildNameLookup,
+  entity,
   type Reader,
+  type RecordBatch,
   readBatch,
   rowById,
   visible,
@@ -34,7 +34,12 @@ export const permitManuals = entity('permissionManual', {
   name: 'title',
   lists: ['steps', 'papers'],
   as: {firstId: 'permissionManualId', fee: 'feeAmount'},
-  page: {label: 'manual.one', messages: 'manual', href: manualPath, abilities: defineCentreAbilities(permitManualSubject)},
+  page: {
+    label: 'manual.one',
+    messages: 'manual',
+    href: manualPath,
+    abilities: defineCentreAbilities(permitManualSubject),
+  },
 })
 
 const eventOptions = {subject: permitRequestSubject, event: 'damrongtham.permission'} as const
@@ -45,7 +50,12 @@ export const permitRequests = entity('permissionRequest', {
   lists: ['gaps', 'lacking'],
   as: {manualId: 'permissionManualId'},
   unlogged: ['contactSealed'],
-  page: {label: 'permission.one', messages: 'permission', href: permitRequestPath, abilities: defineCentreAbilities(permitRequestSubject)},
+  page: {
+    label: 'permission.one',
+    messages: 'permission',
+    href: permitRequestPath,
+    abilities: defineCentreAbilities(permitRequestSubject),
+  },
 })
 
 export const permitDelays = withEvents('permissionDelay', {

@@ -3,7 +3,7 @@ import {linesToBlocks} from '#services/approvals'
 import {type CounterLetters, longDay, numberedParagraphs} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {hasResultLetter, parseJsonStringList} from './permission.ts'
-import type {PermitDelayTable, ManualTable, PermitRequestTable} from './tables.ts'
+import type {ManualTable, PermitDelayTable, PermitRequestTable} from './tables.ts'
 
 const requestReferenceText = 'คำขอที่ {เลขที่คำขอ} เรื่อง {เรื่องที่ขอ} เมื่อวันที่ {วันที่ยื่นคำขอ} ซึ่ง{หน่วยงานผู้พิจารณา}เป็นผู้พิจารณา'
 const appealNoticeText = 'หากไม่เห็นด้วย ท่านอาจอุทธรณ์ตามกฎหมายว่าด้วยวิธีปฏิบัติราชการทางปกครอง หรือยื่นคำขอใหม่ได้'
@@ -37,7 +37,10 @@ export function buildPermitResultLetter(request: PermitRequestTable, manual: Man
       ...common,
       heads: [{...head, title: 'คืนคำขอ'}],
       shipped: returnedText,
-      required: {กำหนดยื่นเอกสาร: longDay(supplyBy ?? decidedOn), เอกสารที่ขาด: numberedParagraphs(parseJsonStringList(request.lacking))},
+      required: {
+        กำหนดยื่นเอกสาร: longDay(supplyBy ?? decidedOn),
+        เอกสารที่ขาด: numberedParagraphs(parseJsonStringList(request.lacking)),
+      },
     }
   const isGranted = decision === 'granted'
   return {
@@ -60,7 +63,11 @@ const delayText = `
   ด้วยจังหวัดได้รับ${requestReferenceText} และยังพิจารณาไม่แล้วเสร็จตามกำหนด จังหวัดได้แจ้งผู้ยื่นคำขอแล้วตามสิ่งที่ส่งมาด้วย
   จึงเรียนมาเพื่อโปรดทราบ`
 
-export function buildPermitDelayLetters(request: PermitRequestTable, manual: ManualTable, delay: PermitDelayTable): CounterLetters {
+export function buildPermitDelayLetters(
+  request: PermitRequestTable,
+  manual: ManualTable,
+  delay: PermitDelayTable,
+): CounterLetters {
   const {explainedOn: on, letter, why, expectedOn} = delay
   const enclosed = 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ จำนวน 1 ฉบับ'
   return {

@@ -2,11 +2,11 @@
 
 import type {Problem} from '#lib'
 import {
-  findBareFirstNames,
   cleanText,
-  type Mention,
+  findBareFirstNames,
   findPersonMentions,
   findTitledFirstNames,
+  type Mention,
   redactMentions,
   redactOtherPeople,
 } from '#thai'
@@ -56,7 +56,9 @@ export const validateAnonymousWording = (text: string, petitioners: readonly Pet
     ...findPetitionerMentions(cleanText(text), petitioners),
     ...text
       .split('\n')
-      .flatMap((line) => petitioners.flatMap(({identity}) => findTitledFirstNames(cleanText(line), identity?.name ?? ''))),
+      .flatMap((line) =>
+        petitioners.flatMap(({identity}) => findTitledFirstNames(cleanText(line), identity?.name ?? '')),
+      ),
   ])
 
 function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
@@ -71,7 +73,10 @@ export const redactProtectedPetitioners = (text: string, petitioners: readonly P
  * Returns a function that gives the text as one matter's petitioner may read it, with the petitioners of the other
  * joined matters redacted.
  */
-export function createPetitionerRedactor(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
+export function createPetitionerRedactor(
+  text: string,
+  petitioners: readonly Petitioner[],
+): (matterId: string) => string {
   const readBy = redactOtherPeople(
     text,
     petitioners.map(({identity}) => identity),

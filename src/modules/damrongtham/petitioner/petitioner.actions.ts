@@ -1,5 +1,5 @@
 import {type Ability, can, type Tx} from '#core'
-import {conflict, pluckIds, invalid, type Keys, Refusal} from '#lib'
+import {conflict, invalid, type Keys, pluckIds, Refusal} from '#lib'
 import {
   type CleanedUpload,
   cleanUploads,
@@ -7,30 +7,30 @@ import {
   filesOfRecord,
   filesOfRecords,
   hasNeutralName,
-  storeFile,
   readFilesAsUploads,
+  storeFile,
 } from '#services/files'
 import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {problemAt} from '#web/fields'
 import type {PetitionerContactInput} from '../entry/entry.fields.ts'
-import {petitionerIdentityFields, buildPetitioner, validatePetitioner} from '../entry/entry.ts'
-import {removeLinkEnclosures, redactLinks} from '../link/hidden.ts'
-import {matters, loadPetitioner, petitioners} from '../matter/matter.store.ts'
-import {matterSubject, matterNoteSubject} from '../matter/matter.ts'
+import {buildPetitioner, petitionerIdentityFields, validatePetitioner} from '../entry/entry.ts'
+import {redactLinks, removeLinkEnclosures} from '../link/redaction.ts'
+import {loadPetitioner, matters, petitioners} from '../matter/matter.store.ts'
+import {matterNoteSubject, matterSubject} from '../matter/matter.ts'
 import {
-  type PetitionerIdentity,
-  decryptPetitionerIdentity,
   buildPetitionerIndexes,
-  isProtectedPetitioner,
+  decryptPetitionerIdentity,
   emptyIdentityColumns,
-  petitionerSubject,
   encryptPetitionerIdentity,
+  isProtectedPetitioner,
+  type PetitionerIdentity,
+  petitionerSubject,
 } from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {listMatterNotesByKind} from '../telling/telling.store.ts'
+import {listMatterNotesByKind} from '../notification/notification.store.ts'
 import {redactProtectedPetitioners} from './naming.ts'
-import {moveToSealedFiles, listJoinedPetitioners} from './petitioner.store.ts'
+import {listJoinedPetitioners, moveToSealedFiles} from './petitioner.store.ts'
 
 /**
  * Decrypts a petitioner's identity and records the reason in the audit trail. The head of the centre also gets access
@@ -51,7 +51,12 @@ export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}:
  * Issues a new receipt code and invalidates the old code. This is refused for an anonymous petitioner, who cannot prove
  * that the matter is theirs.
  */
-export async function replaceMatterReceiptCode(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}): Promise<string> {
+export async function replaceMatterReceiptCode(
+  tx: Tx,
+  keys: Keys,
+  id: string,
+  {reason}: {reason: string},
+): Promise<string> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const row = await loadPetitioner(tx.db, id)
   const code = newReceiptCode()
@@ -69,7 +74,10 @@ export async function replaceMatterReceiptCode(tx: Tx, keys: Keys, id: string, {
  */
 const mergeIdentity = (previous: PetitionerIdentity | null, input: Partial<PetitionerContactInput>) =>
   Object.fromEntries(
-    petitionerIdentityFields.map((part) => [part, input[part] ?? (input.erase?.includes(part) ? null : (previous?.[part] ?? null))]),
+    petitionerIdentityFields.map((part) => [
+      part,
+      input[part] ?? (input.erase?.includes(part) ? null : (previous?.[part] ?? null)),
+    ]),
   ) as PetitionerIdentity
 
 /**
@@ -89,7 +97,13 @@ export function validatePetitionerCorrection(
   ]
 }
 
-export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: PetitionerContactInput, version: number) {
+export async function correctPetitioner(
+  tx: Tx,
+  keys: Keys,
+  id: string,
+  input: PetitionerContactInput,
+  version: number,
+) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const row = await loadPetitioner(tx.db, id)
   const previous = decryptPetitionerIdentity(keys, row)
@@ -97,7 +111,8 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: P
   if (problems.length > 0) throw invalid(problems)
   const {identity, columns} = buildPetitioner({...input, ...mergeIdentity(previous, input)})
   // An identity encrypted with a lost key is kept until new details replace it.
-  if (identity || previous) await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
+  if (identity || previous)
+    await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
   // The enclosures were selected when the petitioner required less privacy, so they are removed.
   if (columns.mayShare < matter.mayShare || (isProtectedPetitioner(columns) && !isProtectedPetitioner(matter)))
@@ -106,7 +121,6 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: P
   await sealPetitionerFiles(tx, keys, matter)
   await redactPetitionersInLinks(tx, keys, matter)
 }
-
 
 /**
  * Makes a copy of a stored file without its metadata. Returns null if the file cannot be cleaned, its key is lost, or

@@ -2,17 +2,22 @@ import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, listFileViews, sendFile} from '#services/files'
 import {type Ctx, fact, pageHead, type Routes, show, translatorFor} from '#web'
-import {matterSubpath, matterForms, reasonField, titleAndButton} from '../desk/matter-form.ts'
+import {matterForms, matterSubpath, reasonField, titleAndButton} from '../desk/matter-form.ts'
 import {petitionerContactFields} from '../entry/entry.fields.ts'
 import {petitionerIdentityFields} from '../entry/entry.ts'
 import {showMatterReceipt} from '../entry/receipt.page.ts'
-import {matters, loadPetitioner} from '../matter/matter.store.ts'
+import {requireMatter} from '../matter/load.ts'
+import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {requireMatter} from '../matter/opened.ts'
-import {decryptPetitionerIdentity, petitionerSubject, revealWindowStart, revealMinutes} from '../matter/petitioner.ts'
+import {decryptPetitionerIdentity, petitionerSubject, revealMinutes, revealWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {hasRevealedPetitioner} from '../telling/telling.store.ts'
-import {validatePetitionerCorrection, correctPetitioner, replaceMatterReceiptCode, revealPetitioner} from './petitioner.actions.ts'
+import {hasRevealedPetitioner} from '../notification/notification.store.ts'
+import {
+  correctPetitioner,
+  replaceMatterReceiptCode,
+  revealPetitioner,
+  validatePetitionerCorrection,
+} from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'matter')
@@ -62,7 +67,12 @@ async function sendSealedFile(ctx: Ctx, deps: Deps): Promise<void> {
 
 type RevealedPetitioner = Awaited<ReturnType<typeof revealPetitioner>>
 
-async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: RevealedPetitioner): Promise<void> {
+async function showIdentity(
+  ctx: Ctx,
+  deps: Deps,
+  matter: MatterTable,
+  {identity, hasFiles}: RevealedPetitioner,
+): Promise<void> {
   const t = translatorFor(ctx)
   const files = hasFiles ? await listFileViews(deps, petitionerSubject, matter.id, t) : []
   show(ctx, deps, 'damrongtham/desk/identity', {

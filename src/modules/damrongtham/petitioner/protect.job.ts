@@ -3,14 +3,18 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {reassignLeadingMatter, detachJoinedMatter} from '../joining/joining.actions.ts'
+import {detachJoinedMatter, reassignLeadingMatter} from '../joining/joining.actions.ts'
 import {findLastMatterEventId, listMatterIdsToProtect} from '../joining/joining.store.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {copyNotificationToMatter} from '../telling/telling.actions.ts'
-import {listJoinedMatters, listMatterNotesByKind, listPetitionerNotifications} from '../telling/telling.store.ts'
+import {copyNotificationToMatter} from '../notification/notification.actions.ts'
+import {
+  listJoinedMatters,
+  listMatterNotesByKind,
+  listPetitionerNotifications,
+} from '../notification/notification.store.ts'
 import {createPetitionerRedactor} from './naming.ts'
 import {redactPetitionersInLinks, sealPetitionerFiles} from './petitioner.actions.ts'
 import {listJoinedPetitioners} from './petitioner.store.ts'
@@ -23,7 +27,10 @@ async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastT
   const {db} = tx
   const petitioners = await listJoinedPetitioners(db, deps.keys, lead)
   const notes = new Map(
-    (await listMatterNotesByKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, createPetitionerRedactor(text, petitioners)]),
+    (await listMatterNotesByKind(db, [lead.id], ['told'])).map(({id, words: text}) => [
+      id,
+      createPetitionerRedactor(text, petitioners),
+    ]),
   )
   const tellings = (await listPetitionerNotifications(db, [lead.id])).filter(({id}) => id <= lastTellingId)
   const closedAt = lead.state === 'closed' ? await findLastMatterEventId(db, lead.id, ['closed']) : null

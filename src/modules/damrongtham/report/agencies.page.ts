@@ -20,12 +20,18 @@ const sumTotals = (groups: Groups) => ({
 
 type NamedTotals = ReturnType<typeof sumTotals> & {name: string}
 
-const byCountDescending = (one: NamedTotals, other: NamedTotals) => other.all - one.all || inThaiOrder(one.name, other.name)
+const byCountDescending = (one: NamedTotals, other: NamedTotals) =>
+  other.all - one.all || inThaiOrder(one.name, other.name)
 
 /**
  * Counts the matters of a period by agency and topic. A matter referred to a group counts towards that group's office.
  */
-export async function loadAgencyMatterStatistics(db: Reader, ability: Ability, days: Pick<CentreReportPeriod, 'from' | 'until'>, t: Translate) {
+export async function loadAgencyMatterStatistics(
+  db: Reader,
+  ability: Ability,
+  days: Pick<CentreReportPeriod, 'from' | 'until'>,
+  t: Translate,
+) {
   const [groups, units] = await Promise.all([countMattersByAgency(db, ability, days), unitDirectory(db)])
   return [...Map.groupBy(groups, ({agencyId}) => units.get(agencyId ?? '')?.officeId ?? '')]
     .map(([id, own]) => ({
@@ -81,7 +87,9 @@ export const matterRiskPanels: PanelLoader = async ({db, clock}, {ability}, {sub
   const from = fiscalYearStart(fiscalYearOf(until) - 1)
   const agencies = await loadAgencyMatterStatistics(db, ability, {from, until}, t)
   const ofOne = subject === 'AuditedAgency'
-  const rows = ofOne ? (agencies.find((agency) => agency.id === id)?.topics ?? []) : agencies.slice(0, maxAgenciesInPanel)
+  const rows = ofOne
+    ? (agencies.find((agency) => agency.id === id)?.topics ?? [])
+    : agencies.slice(0, maxAgenciesInPanel)
   const model = {
     lead: t(`centreReport.agencies.${rows.length === 0 ? 'noneSince' : ofOne ? 'ofOne' : 'most'}`, {from}),
     table: rows.length === 0 ? null : buildTotalsTable(ofOne ? 'matter.field.topic' : 'matter.field.agencyId', rows, t),

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {findDispute} from '../consumer/consumer.store.ts'
 import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
 import type {LinkEntryTable, LinkState, LinkTable} from '../link/tables.ts'
-import type {AnswerHistory} from './standing.ts'
+import type {AnswerHistory} from './timeline.ts'
 
 const stateAfterEntry: Partial<Record<LinkEntryTable['kind'], LinkState>> = {
   answer: 'answered',

@@ -2,14 +2,14 @@
 import {type Reader, type Translate, translator} from '#core'
 import {addDays} from '#thai'
 import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
-import {countPendingMatters, type MatterCounts, type CentreReportPeriod, buildMatterCounts} from './report.ts'
+import {buildMatterCounts, type CentreReportPeriod, countPendingMatters, type MatterCounts} from './report.ts'
 import {readPreviousCentreReports} from './reporting.store.ts'
 import {
-  parseSentCounts,
   diffReportTotals,
   type OpeningDifference,
   parseOpeningDifference,
   parsePeriodKey,
+  parseSentCounts,
   type SentReport,
 } from './sent-report.ts'
 

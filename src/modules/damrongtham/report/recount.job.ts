@@ -1,9 +1,9 @@
 // Earlier releases counted an agency's answer from the date on which it was entered. This job rebuilds the matters'
 // timelines with the actual dates.
 import {type Deps, type Reader, transact, yieldToEventLoop} from '#core'
-import {type JobRunner, findLastJobAttempt, scheduleJob} from '#services/jobs'
+import {findLastJobAttempt, type JobRunner, scheduleJob} from '#services/jobs'
 import {matters} from '../matter/matter.store.ts'
-import {updateMatterTimelines} from './standing.store.ts'
+import {updateMatterTimelines} from './timeline.store.ts'
 
 export const matterRecountJob = 'damrongtham.recount'
 
@@ -38,7 +38,8 @@ export const recountMatters: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {
       const matter = await matters.locked(tx, id, null)
-      if (!matter.destroyedOn && (await updateMatterTimelines(tx, [id], tx.today))) matters.tell(tx, matter, 'recounted')
+      if (!matter.destroyedOn && (await updateMatterTimelines(tx, [id], tx.today)))
+        matters.tell(tx, matter, 'recounted')
     })
     await yieldToEventLoop()
   }

@@ -7,14 +7,14 @@ import {callout, pageHead} from '#web'
 import {deskPath, matterNatures} from '../matter/matter.ts'
 import {
   agencyStatisticsPath,
-  type ReportRowCounts,
-  countPendingMatters,
-  type MatterCounts,
-  type DistrictCounts,
   type CentreReportPeriod,
-  progressColumns,
   centreReportPath,
+  countPendingMatters,
+  type DistrictCounts,
+  type MatterCounts,
   type PlaceCount,
+  progressColumns,
+  type ReportRowCounts,
 } from './report.ts'
 import type {OpeningDifference} from './sent-report.ts'
 
@@ -79,7 +79,10 @@ export const buildCentreReportTables = (counts: MatterCounts, t: Translate) =>
     ...formatCountTable(buildCountGrid(counts, columns, t)),
   }))
 
-export const buildCentreReportNotes = ({period, counts, openingDifference, unrecorded}: CentreReportData, t: Translate): string[] => [
+export const buildCentreReportNotes = (
+  {period, counts, openingDifference, unrecorded}: CentreReportData,
+  t: Translate,
+): string[] => [
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
   ...describeOpeningDifference(openingDifference, t),

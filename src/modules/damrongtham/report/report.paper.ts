@@ -4,30 +4,36 @@
 import {can, type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {findOfficeHolderName, buildMemorandumModel, formatOfficePosition, textBlock} from '#services/approvals'
+import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, textBlock} from '#services/approvals'
 import {applyWording, type DocumentTemplate, shippedBody} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {loadCentreLists} from '../lists.ts'
 import {findOpeningDifference} from './opening-balance.ts'
 import {
+  buildCentreReportNotes,
+  buildCentreReportTables,
+  type CentreReportData,
+  centreReportTitle,
   describeMatterMovements,
   describeOpeningDifference,
-  buildCentreReportNotes,
   formatReportPeriod,
-  type CentreReportData,
-  buildCentreReportTables,
-  centreReportTitle,
 } from './report.page.ts'
 import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
-import {countPendingMatters, type CentreReportPeriod, parseReportPeriod, centreReportPath, buildMatterCounts} from './report.ts'
+import {
+  buildMatterCounts,
+  type CentreReportPeriod,
+  centreReportPath,
+  countPendingMatters,
+  parseReportPeriod,
+} from './report.ts'
 import {centreReportingSubject, sentReportById} from './reporting.store.ts'
 import {
-  parseSentCounts,
   parseOpeningDifference,
+  parseSentCounts,
   reportPeriodKey,
-  sentReportPeriod,
   type SentReport,
+  sentReportPeriod,
   sentReportSubject,
 } from './sent-report.ts'
 
@@ -58,7 +64,9 @@ function buildSummaryParagraphs({period, counts, openingDifference, unrecorded}:
     ...describeOpeningDifference(openingDifference, t),
     ...describeMatterMovements(counts, t),
     ...(topTopics.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${topTopics.join(' ')}`] : []),
-    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${formatMatterCount(handedOver)}`] : []),
+    ...(handedOver > 0
+      ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${formatMatterCount(handedOver)}`]
+      : []),
   ]
 }
 
@@ -72,7 +80,8 @@ const letterText = `{จังหวัด}ขอรายงานผลกา�
  * Derives an ID for a draft report from its period. A report has no row until it is sent, so its custom wording is
  * stored under this ID.
  */
-export const centreReportDraftId = (period: CentreReportPeriod): string => reportPeriodKey(period).replace('-', '').padStart(26, '0')
+export const centreReportDraftId = (period: CentreReportPeriod): string =>
+  reportPeriodKey(period).replace('-', '').padStart(26, '0')
 
 function parseDraftId(id: string, today: Day): CentreReportPeriod | null {
   const [, year = '', month] = /^0+([1-9]\d{3})(\d\d)?$/.exec(id) ?? []
@@ -120,7 +129,13 @@ export async function buildCentreReportDocument(
     ? {from: responsibleUnit, to: formatOfficePosition('governor', names)}
     : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
   const model = {
-    ...buildMemorandumModel({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
+    ...buildMemorandumModel({
+      title,
+      day,
+      document,
+      ...head,
+      letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null,
+    }),
     isMemo,
     isLetter: kind === 'letter',
     signer: formatOfficePosition(isMemo ? 'head-of-office' : 'governor', names),
@@ -160,7 +175,10 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
     const read = {period, counts, openingDifference, unrecorded: await findUnrecordedCentrePeriod(db, period, day)}
     if (!sent) return buildCentreReportDocument(deps, db, kind, read)
     const drawn = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)
-    return {...(await applyWording(db, `centre-report-${kind}`, centreReportDraftId(period), drawn)), wording: undefined}
+    return {
+      ...(await applyWording(db, `centre-report-${kind}`, centreReportDraftId(period), drawn)),
+      wording: undefined,
+    }
   },
   async requireAuthor({clock}, db, {ability}, id) {
     const unitId = (await findRootUnitId(db)) ?? ''
@@ -169,7 +187,11 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
     if (!period || kind === 'print' || !can(ability, 'edit', sentReportSubject, {unitId})) throw notFound()
     const href = centreReportPath(period, `/${kind}`)
     if (sent) return {record: {subject: sentReportSubject, subjectId: id, unitId}, href, stage: 'frozen'}
-    return {record: {subject: centreReportingSubject, subjectId: unitId, unitId}, href: `${href}&view=today`, stage: 'draft'}
+    return {
+      record: {subject: centreReportingSubject, subjectId: unitId, unitId},
+      href: `${href}&view=today`,
+      stage: 'draft',
+    }
   },
   unkept: async () => [],
 })

@@ -1,12 +1,28 @@
-import {type Ability, listPermissionBranches, canSome, type Deps, type Translate, translator} from '#core'
+import {type Ability, canSome, type Deps, listPermissionBranches, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {findRootUnitId} from '#modules/compliance'
-import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssuedDocument} from '#services/documents'
+import {
+  draftCallout,
+  duplicateNumberQuestions,
+  originalFields,
+  showDocument,
+  showIssuedDocument,
+} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting, type UnrecordedPeriod} from '#services/settings'
 import {addMonths} from '#thai'
-import {type Ctx, callout, field, formGroup, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  callout,
+  field,
+  formGroup,
+  parseQueryParams,
+  type Routes,
+  sendWorkbook,
+  show,
+  translatorFor,
+} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {titleAndButton} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
@@ -14,37 +30,37 @@ import {loadCentreLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
 import {findOpeningDifference} from './opening-balance.ts'
-import {formatReportPeriod, centreReportPage, buildCentreReportSheet, centreReportTitle} from './report.page.ts'
+import {buildCentreReportSheet, centreReportPage, centreReportTitle, formatReportPeriod} from './report.page.ts'
 import {
-  countProvinceMatters,
-  centreReportDraftId,
   buildCentreReportDocument,
+  centreReportDraftId,
+  centreReportTemplates,
+  countProvinceMatters,
   type ReportDocumentKind,
   reportDocumentKinds,
-  centreReportTemplates,
 } from './report.paper.ts'
 import {countMatters, countMattersByPlace, findUnrecordedCentrePeriod} from './report.store.ts'
 import {
   agencyStatisticsPath,
-  type MatterCounts,
   buildDistrictCounts,
+  buildMatterCounts,
   type CentreReportPeriod,
-  parseReportPeriod,
   centreReportPath,
   centreReportsPath,
-  buildMatterCounts,
+  type MatterCounts,
+  parseReportPeriod,
   yearReportPeriod,
 } from './report.ts'
 import {findFirstUnreportedMonth, findPaperCentreReport, findSentCentreReport} from './reporting.store.ts'
 import {recordPaperReport, sendCentreReport} from './sent-report.actions.ts'
 import {
-  parseSentCounts,
   diffReportTotals,
   hashMatterCounts,
   hasReportPeriodEnded,
   type OpeningDifference,
   type PaperReport,
   parseOpeningDifference,
+  parseSentCounts,
   type SentReport,
   sentReportSubject,
 } from './sent-report.ts'
@@ -61,7 +77,8 @@ function requireReportProvince(ability: Ability, action: 'read' | 'edit'): strin
  */
 async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<CentreReportPeriod> {
   const today = clock.today()
-  const day = (await findFirstUnreportedMonth(db, requireReportProvince(ability, 'read'), today)) ?? addMonths(today, -1)
+  const day =
+    (await findFirstUnreportedMonth(db, requireReportProvince(ability, 'read'), today)) ?? addMonths(today, -1)
   return parseReportPeriod({month: day.slice(0, 7)}, today)
 }
 
@@ -157,7 +174,6 @@ function sendingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-
 /** Compares a sent report with the province's current figures for the same period. */
 function compareWithCurrent(report: SentReport, now: MatterCounts) {
   const {sentOn, memoNumber, letterNumber, reason} = report
@@ -218,7 +234,9 @@ function sendingLinks(
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
   const form = centreReportPath(period, '/sending')
   const paper =
-    onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', centreReportPath(period, '/from-paper'))] : []
+    onPaper || (period.month && !sent)
+      ? [link(onPaper ? 'mendPaper' : 'paper', centreReportPath(period, '/from-paper'))]
+      : []
   if (unrecorded?.isWhole) return isEnded ? paper : []
   if (!sent) return isEnded ? [link('first', form), ...paper] : []
   if (!sent.differs) return openingDifference ? [link('again', form), ...paper] : paper
@@ -228,7 +246,8 @@ function sendingLinks(
 
 export function centreReportRoutes(router: Routes, deps: Deps): void {
   router.get(centreReportsPath, (ctx) => showReport(ctx, deps))
-  for (const kind of reportDocumentKinds) router.get(`${centreReportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
+  for (const kind of reportDocumentKinds)
+    router.get(`${centreReportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
   router.get(`${centreReportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
   listRoutes(router, deps, {
@@ -248,13 +267,21 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const {ability} = ctx.state.caller
   const today = clock.today()
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const period = parseQueryParams(ctx).month === 'owed' ? await owedPeriod(deps, ability) : parseReportPeriod(parseQueryParams(ctx), today)
+  const period =
+    parseQueryParams(ctx).month === 'owed'
+      ? await owedPeriod(deps, ability)
+      : parseReportPeriod(parseQueryParams(ctx), today)
   const isEnded = hasReportPeriodEnded(period, today)
   const unrecorded = await findUnrecordedCentrePeriod(db, period, today, t)
   const sends = canSome(ability, 'edit', sentReportSubject)
-  const [lists, report] = await Promise.all([loadCentreLists(db, today), isEnded ? findSentCentreReport(db, ability, period) : null])
+  const [lists, report] = await Promise.all([
+    loadCentreLists(db, today),
+    isEnded ? findSentCentreReport(db, ability, period) : null,
+  ])
   const isToday = !report || (sends && parseQueryParams(ctx).view === 'today')
-  const counts = isToday ? buildMatterCounts(await countMatters(db, ability, period), lists.topics) : parseSentCounts(report)
+  const counts = isToday
+    ? buildMatterCounts(await countMatters(db, ability, period), lists.topics)
+    : parseSentCounts(report)
   const sent = report ? compareWithCurrent(report, await countProvinceMatters(db, report.unitId, period, today)) : null
   const onPaper = isEnded ? await findPaperCentreReport(db, ability, period) : undefined
   const openingDifference = isToday
@@ -266,7 +293,11 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const minCount = await readSetting(deps.db, 'centre.smallestShown', read.today)
-  const origins = buildDistrictCounts(await countMattersByPlace(deps.db, ctx.state.caller.ability, read.period), read.lists.places, minCount)
+  const origins = buildDistrictCounts(
+    await countMattersByPlace(deps.db, ctx.state.caller.ability, read.period),
+    read.lists.places,
+    minCount,
+  )
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const tabs = centreTabs(caller.ability, centreReportsPath, t)
@@ -284,18 +315,33 @@ async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promis
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
   // The status lines describe the latest edition, so they are omitted when a specific edition is requested.
   if (read.report && !read.isToday)
-    return showIssuedDocument(ctx, deps, centreReportTemplates[kind], read.report.id, parseQueryParams(ctx).edition ? {} : {since})
+    return showIssuedDocument(
+      ctx,
+      deps,
+      centreReportTemplates[kind],
+      read.report.id,
+      parseQueryParams(ctx).edition ? {} : {since},
+    )
   const drawn = await buildCentreReportDocument(deps, deps.db, kind, read)
   if (kind === 'print') return showDocument(ctx, deps, centreReportTemplates.print.view, drawn.model, since)
   // A draft prints the same counts that this user sees on the page.
-  await showIssuedDocument(ctx, deps, {...centreReportTemplates[kind], draw: async () => drawn}, centreReportDraftId(read.period), {since})
+  await showIssuedDocument(
+    ctx,
+    deps,
+    {...centreReportTemplates[kind], draw: async () => drawn},
+    centreReportDraftId(read.period),
+    {since},
+  )
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const t = translatorFor(ctx)
   const {lang} = ctx.state
-  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...buildCentreReportSheet(read, sendingLines(read, t), lang, t)})
+  const bytes = await writeWorkbook({
+    sheet: t('centreReport.centre'),
+    ...buildCentreReportSheet(read, sendingLines(read, t), lang, t),
+  })
   sendWorkbook(ctx, centreReportTitle(read.period, lang, t), bytes)
 }
 

@@ -7,7 +7,7 @@ import {addDays, type Day} from '#thai'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {centreRecordSource} from '../records-begin.store.ts'
-import type {MatterCountGroup, CentreReportPeriod, PlaceGroup} from './report.ts'
+import type {CentreReportPeriod, MatterCountGroup, PlaceGroup} from './report.ts'
 
 /**
  * The matters to count: those that a user's permissions allow, or all matters of a province for its official report.
@@ -30,7 +30,8 @@ const selectMattersAtPeriodEnd = (db: Reader, among: Expression<SqlBool>, {until
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
 
-const withNumericCounts = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
+const withNumericCounts = <Row extends {count: unknown}>(rows: Row[]) =>
+  rows.map((row) => ({...row, count: Number(row.count)}))
 const count = sql<number>`count(*)`.as('count')
 
 const isWithHr = (day: Day) => sql<SqlBool>`matter.id in (select matter_id from handover
@@ -80,7 +81,11 @@ const selectReceivedMatters = (db: Reader, ability: Ability, action: Action<'Mat
     .where(({not}) => not(isWithHr(period.until)))
     .where('standing.progress', '!=', 'joined')
 
-export const countMattersByPlace = async (db: Reader, ability: Ability, period: CentreReportPeriod): Promise<PlaceGroup[]> =>
+export const countMattersByPlace = async (
+  db: Reader,
+  ability: Ability,
+  period: CentreReportPeriod,
+): Promise<PlaceGroup[]> =>
   withNumericCounts(
     await selectReceivedMatters(db, ability, 'know', period)
       .select(['district', 'subdistrict', count])
@@ -89,7 +94,11 @@ export const countMattersByPlace = async (db: Reader, ability: Ability, period: 
   )
 
 /** Counts the referred matters received in a period, by their current agency, topic, state and outcome. */
-export async function countMattersByAgency(db: Reader, ability: Ability, {from, until}: Pick<CentreReportPeriod, 'from' | 'until'>) {
+export async function countMattersByAgency(
+  db: Reader,
+  ability: Ability,
+  {from, until}: Pick<CentreReportPeriod, 'from' | 'until'>,
+) {
   const rows = await db
     .selectFrom('matter')
     .where(withoutIndex(visible(ability, 'count', matterSubject, 'matter')))
@@ -116,5 +125,9 @@ export const listMattersClosedInPeriod = (db: Reader, provinceId: string, {from,
     .where('closedOn', '<=', until)
     .execute()
 
-export const findUnrecordedCentrePeriod = (db: Reader, {from, until}: CentreReportPeriod, today: Day, t = translator('th')) =>
-  findUnrecordedPeriod(db, centreRecordSource, {from, until, today}, t)
+export const findUnrecordedCentrePeriod = (
+  db: Reader,
+  {from, until}: CentreReportPeriod,
+  today: Day,
+  t = translator('th'),
+) => findUnrecordedPeriod(db, centreRecordSource, {from, until, today}, t)

@@ -1,5 +1,5 @@
 // The centre's matter statistics for a month or a fiscal year.
-import {type SuppressibleCount, suppressSmallCounts, sumCounts} from '#lib'
+import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
 import type {CentreLists} from '../lists.ts'
 import {deskPath, type MatterNature, matterNatures} from '../matter/matter.ts'
@@ -75,7 +75,9 @@ export type ReportRowCounts = Record<(typeof progressColumns)[number] | MatterNa
 /** Returns the closing balance: the number of matters still pending at the end of the period. */
 export const countPendingMatters = ({working, reported}: ReportRowCounts): number => working + reported
 
-export const zeroCounts = Object.fromEntries([...progressColumns, ...matterNatures].map((name) => [name, 0])) as ReportRowCounts
+export const zeroCounts = Object.fromEntries(
+  [...progressColumns, ...matterNatures].map((name) => [name, 0]),
+) as ReportRowCounts
 
 /**
  * A count of matters that share a topic, a type, a status before the period (`before`) and a status at its end
@@ -96,13 +98,17 @@ function sumRowCounts(groups: readonly MatterCountGroup[]): ReportRowCounts {
   for (const group of groups) {
     const {nature, before, progress, count} = group
     const origin = before === 'new' ? ['received', nature] : [isPendingProgress(before) ? 'carried' : 'returned']
-    for (const name of [...origin, 'all', isJoinedOrHandedOver(group) ? 'left' : progress]) counts[name as keyof ReportRowCounts] += count
+    for (const name of [...origin, 'all', isJoinedOrHandedOver(group) ? 'left' : progress])
+      counts[name as keyof ReportRowCounts] += count
   }
   return counts
 }
 
-const countByStatus = (groups: readonly MatterCountGroup[], side: 'before' | 'progress', status: MatterCountGroup['progress']) =>
-  sumCounts(groups.map((group) => (group[side] === status ? group.count : 0)))
+const countByStatus = (
+  groups: readonly MatterCountGroup[],
+  side: 'before' | 'progress',
+  status: MatterCountGroup['progress'],
+) => sumCounts(groups.map((group) => (group[side] === status ? group.count : 0)))
 
 /** Breaks down the columns `returned` and `left` by cause, as totals across all topics. */
 export const countMatterMovements = (groups: readonly MatterCountGroup[]) => ({
@@ -127,7 +133,10 @@ export function buildMatterCounts(groups: readonly MatterCountGroup[], topics: r
   const counted = groups.filter((group) => isPendingProgress(group.before) || !isJoinedOrHandedOver(group))
   const byTopic = Map.groupBy(counted, ({topic}) => topic)
   return {
-    rows: orderRowNames(topics, [...byTopic.keys()]).map((topic) => ({topic, ...sumRowCounts(byTopic.get(topic) ?? [])})),
+    rows: orderRowNames(topics, [...byTopic.keys()]).map((topic) => ({
+      topic,
+      ...sumRowCounts(byTopic.get(topic) ?? []),
+    })),
     total: sumRowCounts(counted),
     joined: countByStatus(arrivals, 'progress', 'joined'),
     handedOver: countByStatus(arrivals, 'progress', 'handed-over'),
@@ -163,7 +172,11 @@ export const buildDistrictCounts = (groups: readonly PlaceGroup[], places: Centr
   ).map(({name, count}) => {
     const within = groups.filter(({district}) => district === name)
     const listed = places.find(({district}) => district === name)?.subdistricts ?? []
-    return {name, count, subdistricts: count && name !== null ? sumByPlace(within, 'subdistrict', listed, minCount) : []}
+    return {
+      name,
+      count,
+      subdistricts: count && name !== null ? sumByPlace(within, 'subdistrict', listed, minCount) : [],
+    }
   })
 
 export type DistrictCounts = ReturnType<typeof buildDistrictCounts>

@@ -1,6 +1,6 @@
 import {defineCalendarDuty} from '#modules/compliance'
 import {findUnrecordedCentrePeriod} from './report.store.ts'
-import {parseReportPeriod, centreReportPath, centreReportsPath} from './report.ts'
+import {centreReportPath, centreReportsPath, parseReportPeriod} from './report.ts'
 import {centreReportingSubject, listSentMonthlyReports} from './reporting.store.ts'
 import {sentReportSubject} from './sent-report.ts'
 

@@ -6,11 +6,17 @@ import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {findOpeningDifference} from './opening-balance.ts'
 import {centreReportTitle} from './report.page.ts'
-import {countProvinceMatters, defineReportTemplate, reportDocumentKinds, centreReportTemplates} from './report.paper.ts'
+import {centreReportTemplates, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
 import {findUnrecordedCentrePeriod} from './report.store.ts'
 import type {CentreReportPeriod} from './report.ts'
-import {findPaperCentreReport, paperReports, findSentCentreReport, sentReports} from './reporting.store.ts'
-import {parseSentCounts, hashMatterCounts, hasReportPeriodEnded, reportPeriodKey, sentReportSubject} from './sent-report.ts'
+import {findPaperCentreReport, findSentCentreReport, paperReports, sentReports} from './reporting.store.ts'
+import {
+  hashMatterCounts,
+  hasReportPeriodEnded,
+  parseSentCounts,
+  reportPeriodKey,
+  sentReportSubject,
+} from './sent-report.ts'
 
 async function lockPeriod(tx: Tx, unitId: string, period: CentreReportPeriod): Promise<void> {
   tx.require('edit', sentReportSubject, {unitId})
@@ -22,7 +28,12 @@ async function lockPeriod(tx: Tx, unitId: string, period: CentreReportPeriod): P
  * The input for sending a report. `seen` is the fingerprint of the figures shown on the form, which API clients may
  * omit. `version` is 0 for the first sending.
  */
-type SendReportInput = {seen: string | null; version: number; reason: string | null; openingDifference: string | null} & SignedReportInput
+type SendReportInput = {
+  seen: string | null
+  version: number
+  reason: string | null
+  openingDifference: string | null
+} & SignedReportInput
 
 /**
  * The details of a report that was signed before being recorded. Blank document numbers are taken from the register.
@@ -33,9 +44,16 @@ type SignedReportInput = OriginalInput & {sentOn?: Day | null; memoNumber?: stri
  * Records a period's report as sent: numbers the memorandum and the letter, and archives them with the table.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function sendCentreReport(tx: Tx, deps: Deps, unitId: string, period: CentreReportPeriod, input: SendReportInput) {
+export async function sendCentreReport(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  period: CentreReportPeriod,
+  input: SendReportInput,
+) {
   await lockPeriod(tx, unitId, period)
-  if ((await findUnrecordedCentrePeriod(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
+  if ((await findUnrecordedCentrePeriod(tx.db, period, tx.today))?.isWhole)
+    throw conflict('centreReport.problem.unrecorded')
   const earlier = await findSentCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvinceMatters(tx.db, unitId, period, tx.today)
@@ -82,7 +100,12 @@ type PaperReportInput = {
 }
 
 /** Records, corrects or removes the entry for a monthly report that was sent outside Mukda. */
-export async function recordPaperReport(tx: Tx, unitId: string, period: CentreReportPeriod, {remove, version, ...sent}: PaperReportInput) {
+export async function recordPaperReport(
+  tx: Tx,
+  unitId: string,
+  period: CentreReportPeriod,
+  {remove, version, ...sent}: PaperReportInput,
+) {
   await lockPeriod(tx, unitId, period)
   const earlier = await findPaperCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== version) throw conflict('centreReport.problem.sentMeanwhile')

@@ -4,7 +4,14 @@ import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
-import {countMatterMovements, type MatterCounts, type CentreReportPeriod, parseReportPeriod, progressColumns, zeroCounts} from './report.ts'
+import {
+  type CentreReportPeriod,
+  countMatterMovements,
+  type MatterCounts,
+  parseReportPeriod,
+  progressColumns,
+  zeroCounts,
+} from './report.ts'
 import {sentCountsSchema} from './sent-counts.schema.ts'
 
 export const sentReportSubject = 'CentreReport'

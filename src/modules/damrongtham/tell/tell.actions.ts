@@ -13,10 +13,10 @@ import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {buildPetitionerIndexes, isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {savePetitionerFeedback} from '../telling/telling.actions.ts'
-import {thai} from '../telling/telling.ts'
-import {matterById, listOpenMattersByTitle} from './tell.store.ts'
-import type {portalFeedbackFields, PetitionInput} from './tell.ts'
+import {savePetitionerFeedback} from '../notification/notification.actions.ts'
+import {thai} from '../notification/notification.ts'
+import {listOpenMattersByTitle, matterById} from './tell.store.ts'
+import type {PetitionInput, portalFeedbackFields} from './tell.ts'
 
 const duplicateWindowDays = 30
 
@@ -61,11 +61,22 @@ export async function loadMatterJoinChain(db: Reader, own: MatterTable): Promise
  * Adds a petitioner's text and files to their own matter, even if it is joined to another.
  * @throws Refusal conflict if the matter has ended or was handed over to HR
  */
-export async function addPetitionerMessage(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
+export async function addPetitionerMessage(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  text: string,
+  files: readonly CleanedUpload[] = [],
+) {
   const matter = await matters.locked(tx, id, null)
   if (!isMatterOpen((await loadMatterJoinChain(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
   const uploads = isProtectedPetitioner(matter) ? await sealUncleanedUploads(tx, deps.keys, id, files) : files
-  await addMatterNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await currentReceiptDate(tx.db, deps.clock)})
+  await addMatterNote(tx, deps, matter, {
+    kind: 'added',
+    words: text,
+    uploads,
+    onDay: await currentReceiptDate(tx.db, deps.clock),
+  })
 }
 
 /**
@@ -73,7 +84,12 @@ export async function addPetitionerMessage(tx: Tx, deps: Deps, id: string, text:
  * centre to read.
  * @throws Refusal conflict
  */
-export async function submitPetitionerFeedback(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof portalFeedbackFields>) {
+export async function submitPetitionerFeedback(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {helped, comment}: Input<typeof portalFeedbackFields>,
+) {
   const matter = await matters.locked(tx, id, null)
   await savePetitionerFeedback(tx, matter, helped)
   if (helped === 'yes' && comment === null) return

@@ -3,31 +3,42 @@ import {buildRefusalNotice} from '#services/accounts'
 import {loadOfficeNames} from '#services/approvals'
 import {
   buildPortalFollowUpForm,
+  type PortalSender,
   type PortalTracking,
   portalFileFields,
   portalRoutes,
-  type PortalSender,
-  type SubmittedPortalForm,
   prepareSecretSenderFiles,
+  type SubmittedPortalForm,
 } from '#services/portal'
 import {readSettings} from '#services/settings'
 import {type Fields, parseFields, type Routes, show, translatorFor} from '#web'
 import {isCentreStaffed} from '../concern/readers.ts'
 import {loadCentreLists} from '../lists.ts'
-import {matterResponseDates, isMatterOpen} from '../matter/matter.ts'
+import {isMatterOpen, matterResponseDates} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
+import {findMatterClosingText} from '../notification/notification.page.ts'
+import {findResultNotification, listMatterNotesByKind} from '../notification/notification.store.ts'
+import {thai} from '../notification/notification.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {createPetitionerRedactor} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {loadAnswerDeadlineCalculator} from '../telling/deadline.ts'
-import {findMatterClosingText} from '../telling/telling.page.ts'
-import {listMatterNotesByKind, findResultNotification} from '../telling/telling.store.ts'
-import {thai} from '../telling/telling.ts'
-import {addPetitionerMessage, submitPetitionerFeedback, loadMatterJoinChain, submitPortalMatter} from './tell.actions.ts'
+import {
+  addPetitionerMessage,
+  loadMatterJoinChain,
+  submitPetitionerFeedback,
+  submitPortalMatter,
+} from './tell.actions.ts'
 import {petitionPortal} from './tell.portal.ts'
 import {matterByReceipt} from './tell.store.ts'
-import {petitionerMessageFields, portalFeedbackFields, validatePortalPetitioner, portalPlaceField, petitionFields} from './tell.ts'
+import {
+  petitionerMessageFields,
+  petitionFields,
+  portalFeedbackFields,
+  portalPlaceField,
+  validatePortalPetitioner,
+} from './tell.ts'
 
 // The public portal shows only a matter's number, dates, progress and agency, and the text written for the petitioner.
 
@@ -35,7 +46,11 @@ const readPortalSettings = ({db, clock}: Deps) => readSettings(db, ['office.name
 
 async function formDetails(deps: Deps) {
   const setting = await readPortalSettings(deps)
-  return {office: setting('office.name'), hasReport: setting('report.open') === 'on', isStaffed: await isCentreStaffed(deps)}
+  return {
+    office: setting('office.name'),
+    hasReport: setting('report.open') === 'on',
+    isStaffed: await isCentreStaffed(deps),
+  }
 }
 
 /**
@@ -50,9 +65,12 @@ async function loadPetitionerProgress(deps: Deps, own: MatterTable, lead: Matter
     findMatterClosingText(deps, lead),
     findResultNotification(db, own.id),
     awaitsNotification ? loadAnswerDeadlineCalculator(deps) : null,
-    lead.agencyId && ['sent', 'answered', 'checked'].includes(lead.state) ? loadOfficeNames(deps, db, lead.agencyId) : null,
+    lead.agencyId && ['sent', 'answered', 'checked'].includes(lead.state)
+      ? loadOfficeNames(deps, db, lead.agencyId)
+      : null,
   ])
-  const closing = closedWith && createPetitionerRedactor(closedWith, await listJoinedPetitioners(db, deps.keys, lead))(own.id)
+  const closing =
+    closedWith && createPetitionerRedactor(closedWith, await listJoinedPetitioners(db, deps.keys, lead))(own.id)
   return {
     agency: names?.unit ?? null,
     dueOn: dueOf?.(own) ?? null,
@@ -65,7 +83,12 @@ async function loadPetitionerProgress(deps: Deps, own: MatterTable, lead: Matter
 
 const emptyProgress = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
 
-async function progressPage(deps: Deps, following: PortalTracking<MatterTable & PortalSender>, sent: SubmittedPortalForm, t: Translate) {
+async function progressPage(
+  deps: Deps,
+  following: PortalTracking<MatterTable & PortalSender>,
+  sent: SubmittedPortalForm,
+  t: Translate,
+) {
   const {sender, visit, megabytes} = following
   const chain = await loadMatterJoinChain(deps.db, sender)
   const lead = chain.at(-1) as MatterTable
@@ -74,7 +97,9 @@ async function progressPage(deps: Deps, following: PortalTracking<MatterTable & 
   const progress = lead.state === 'closed' && lead.outcome ? lead.outcome : lead.state
   // A rejected form is shown again with the petitioner's input, even if it can no longer be submitted.
   const form = (name: string, fields: Fields, isOffered: boolean) =>
-    isOffered || (sent.form === name && sent.formState.values) ? buildPortalFollowUpForm(name, fields, 'tell', sent, t) : null
+    isOffered || (sent.form === name && sent.formState.values)
+      ? buildPortalFollowUpForm(name, fields, 'tell', sent, t)
+      : null
   return {
     title: t(visit.isNew ? 'door.received' : 'tell.follow'),
     crumbs: [],
@@ -85,7 +110,9 @@ async function progressPage(deps: Deps, following: PortalTracking<MatterTable & 
     progressWords: t(`tell.progress.${progress}`),
     isJoined: chain.length > 1,
     ...progressDetails,
-    handedOver: isHandedOver ? {toldOn: lead.toldOn, hasReport: (await readPortalSettings(deps))('report.open') === 'on'} : null,
+    handedOver: isHandedOver
+      ? {toldOn: lead.toldOn, hasReport: (await readPortalSettings(deps))('report.open') === 'on'}
+      : null,
     refused: buildRefusalNotice(sent.formState, t),
     helped: form('helped', portalFeedbackFields, isAsked),
     words: form('words', petitionerMessageFields, isMatterOpen(lead)),

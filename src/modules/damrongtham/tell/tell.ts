@@ -5,7 +5,7 @@ import {field, type Input} from '#web'
 import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
-import {petitionerFeedbackAnswers, maxMatterTextLength} from '../telling/telling.ts'
+import {maxMatterTextLength, petitionerFeedbackAnswers} from '../notification/notification.ts'
 
 const kinds = ['person', 'secret', 'unnamed'] as const
 const replyChannels = ['page', 'phone', 'letter'] as const
@@ -28,7 +28,8 @@ export function portalPlaceField(districts: CentreLists['places']) {
       subdistrict,
     })),
   )
-  const options = () => places.map((place) => ({value: place.value, label: formatMatterLocation({...place, spot: null})}))
+  const options = () =>
+    places.map((place) => ({value: place.value, label: formatMatterLocation({...place, spot: null})}))
   return field.custom(
     {kind: 'select', optional: true, options},
     optionalChoice(places.map(({value}) => value)).transform((chosen) => places.find(({value}) => value === chosen)),

@@ -1,6 +1,6 @@
 import {type Action, can, canSome, hasChangedFields, type Tx, translator} from '#core'
-import {conflict, forbidden, pluckIds, invalid, invalidField, notFound} from '#lib'
-import {leftService, findOfficialsByName, loadOfficialPositionsOnDate, syncTrainingEntries} from '#modules/personnel'
+import {conflict, forbidden, invalid, invalidField, notFound, pluckIds} from '#lib'
+import {findOfficialsByName, leftService, loadOfficialPositionsOnDate, syncTrainingEntries} from '#modules/personnel'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
@@ -8,15 +8,15 @@ import {loadOfficialSummaries} from '../names.store.ts'
 import {validateStartBeforeEnd} from '../requested-year.ts'
 import {loadStaffIdsOnDate} from '../year/year.store.ts'
 import {assertDevelopmentYearOpen, isDevelopmentYearClosed} from '../year/year.ts'
-import {listCourseCandidates, listVisibleParticipants, listCourseParticipants} from './course.store.ts'
+import {listCourseCandidates, listCourseParticipants, listVisibleParticipants} from './course.store.ts'
 import {
   type Course,
-  courses,
   type CourseParticipant,
-  participantSubject,
   courseParticipants,
   courseProviders,
   courseResults,
+  courses,
+  participantSubject,
   trainingKinds,
 } from './course.ts'
 
@@ -54,7 +54,8 @@ export const validateCourse = (input: Partial<CourseInput>, named: number) => [
 
 async function buildCourseColumns(tx: Tx, unitId: string, input: CourseInput) {
   const fiscalYear = fiscalYearOf(input.startsOn)
-  if (await isDevelopmentYearClosed(tx.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
+  if (await isDevelopmentYearClosed(tx.db, unitId, fiscalYear))
+    throw invalidField('startsOn', 'development.problem.closed')
   return {...input, unitId, fiscalYear}
 }
 
@@ -101,7 +102,10 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
  * Builds a result field and a certificate field for each participant. Someone nominated while the form was open is
  * missing from the submission and gets no result.
  */
-export const courseResultRows = (people: readonly (CourseParticipant & Parameters<typeof fullName>[0])[], sent: object) =>
+export const courseResultRows = (
+  people: readonly (CourseParticipant & Parameters<typeof fullName>[0])[],
+  sent: object,
+) =>
   field.rows({
     keys: pluckIds(people),
     fieldsOf(id) {
@@ -109,7 +113,8 @@ export const courseResultRows = (people: readonly (CourseParticipant & Parameter
       const values = {name: person ? fullName(person) : ''}
       const result = field.select(courseResults, 'course.result', {label: 'course.resultOf', values, blank: null})
       return {
-        result: `result-${id}` in sent ? field.omissible(result) : field.parsedBy(result, optionalChoice(courseResults)),
+        result:
+          `result-${id}` in sent ? field.omissible(result) : field.parsedBy(result, optionalChoice(courseResults)),
         certificate: field.text(240, {label: 'course.certificateOf', values, optional: true, width: 'medium'}),
       }
     },
@@ -122,7 +127,10 @@ export const courseResultFields = {
 }
 
 /** Validates that a reason is given when an existing result is changed. */
-export function validateCourseResults({rows = [], reason}: Partial<Input<typeof courseResultFields>>, people: readonly CourseParticipant[]) {
+export function validateCourseResults(
+  {rows = [], reason}: Partial<Input<typeof courseResultFields>>,
+  people: readonly CourseParticipant[],
+) {
   const corrects = people.some(
     (it) =>
       it.result !== 'named' && rows.some(({key, result}) => key === it.id && result !== null && result !== it.result),
@@ -136,7 +144,11 @@ type ParticipantResult = Pick<CourseParticipant, 'result' | 'certificate'>
  * Records or corrects a course's results, even after the year is closed. Participants without a result in the input are
  * left unchanged.
  */
-export async function recordCourseResults(tx: Tx, id: string, input: VersionedInput<typeof courseResultFields>): Promise<void> {
+export async function recordCourseResults(
+  tx: Tx,
+  id: string,
+  input: VersionedInput<typeof courseResultFields>,
+): Promise<void> {
   const course = await lockCourse(tx, id, 'edit', input.version)
   if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
   const people = await listVisibleParticipants(tx.db, tx.ability, 'judge', id)
@@ -177,7 +189,13 @@ async function syncParticipants(
     const changes = {...posts.get(was.officialId), ...results.get(was.id)}
     const is = {...was, ...changes}
     if (hasChangedFields(was, changes))
-      await courseParticipants.change(tx, was, changes, results.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
+      await courseParticipants.change(
+        tx,
+        was,
+        changes,
+        results.has(was.id) ? 'judged' : 'changed',
+        why ? {reason: why} : {},
+      )
     filed.push({...is, passed: is.result === 'passed'})
   }
   const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)
@@ -203,7 +221,6 @@ export async function reopenCourse(tx: Tx, id: string, reason: string, version: 
     reason,
   )
 }
-
 
 /**
  * Strips the list number from a name pasted from a letter. The name may be followed by a position number in brackets.
@@ -244,7 +261,12 @@ export async function resolveNomineeIds(tx: Tx, {unitId}: {unitId: string}, list
  * Nominates officials for a course, skipping those already nominated.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function nominateParticipants(tx: Tx, id: string, planned: readonly string[], names: string): Promise<void> {
+export async function nominateParticipants(
+  tx: Tx,
+  id: string,
+  planned: readonly string[],
+  names: string,
+): Promise<void> {
   const course = await lockCourse(tx, id, 'read', null)
   if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
   await assertDevelopmentYearOpen(tx.db, course)
@@ -258,7 +280,8 @@ export async function nominateParticipants(tx: Tx, id: string, planned: readonly
   const added = [...all].filter((each) => !named.includes(each))
   const free = Math.max(0, course.places - existing.filter(occupiesCoursePlace).length)
   if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})
-  for (const official of (await loadOfficialSummaries(tx.db, added)).values()) tx.require('name', participantSubject, official)
+  for (const official of (await loadOfficialSummaries(tx.db, added)).values())
+    tx.require('name', participantSubject, official)
   const rows = [...(await loadPositionsAtStart(tx, course, added))].map(([officialId, post]) => ({officialId, ...post}))
   await courseParticipants.addAll(
     tx,

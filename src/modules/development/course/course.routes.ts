@@ -17,11 +17,11 @@ import {
   translatorFor,
 } from '#web'
 import {choices, optionalText} from '#web/fields'
-import {formatTrainingPeriod, requireDevelopmentYear, developmentYearCrumbs} from '../requested-year.ts'
+import {developmentYearCrumbs, formatTrainingPeriod, requireDevelopmentYear} from '../requested-year.ts'
 import {countDevelopmentNeeds, type DevelopmentYearKey} from '../year/year.store.ts'
-import {isDevelopmentYearClosed, developmentYearPath} from '../year/year.ts'
+import {developmentYearPath, isDevelopmentYearClosed} from '../year/year.ts'
 import * as act from './course.actions.ts'
-import {listCourseCandidates, listVisibleParticipants, listCourseParticipants} from './course.store.ts'
+import {listCourseCandidates, listCourseParticipants, listVisibleParticipants} from './course.store.ts'
 import {type Course, courseBadge, coursePath, courseSubject, courses, participantSubject} from './course.ts'
 
 const courseRoute = coursePath(':id')
@@ -108,7 +108,10 @@ export function courseRoutes(router: Routes, deps: Deps): void {
       if (options.length === 0 && !body.planned)
         return {
           planned: null,
-          names: field.parsedBy(field.textarea(maxNameListLength, {help: true, rows: 8}), optionalText(maxNameListLength)),
+          names: field.parsedBy(
+            field.textarea(maxNameListLength, {help: true, rows: 8}),
+            optionalText(maxNameListLength),
+          ),
         }
       // Existing participants are valid choices too, because a ticked candidate may have been nominated in the
       // meantime.

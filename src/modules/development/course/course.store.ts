@@ -11,7 +11,12 @@ import {type Course, courseSubject, participantSubject} from './course.ts'
 export const listCourseParticipants = (db: Reader, courseId: string) =>
   db.selectFrom('courseParticipant').selectAll().where('courseId', '=', courseId).orderBy('id').execute()
 
-export const listVisibleParticipants = (db: Reader, ability: Ability, action: Action<'CourseParticipant'>, courseId: string) =>
+export const listVisibleParticipants = (
+  db: Reader,
+  ability: Ability,
+  action: Action<'CourseParticipant'>,
+  courseId: string,
+) =>
   db
     .selectFrom('courseParticipant')
     .innerJoin('official', 'official.id', 'courseParticipant.officialId')

@@ -2,7 +2,7 @@
 import {canSome, entity, type Translate} from '#core'
 import type {Day} from '#thai'
 import {createOfficialNameLookup} from '../names.store.ts'
-import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
+import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -93,7 +93,9 @@ export const courseParticipants = entity('courseParticipant', {
     messages: 'course',
     abilities({allow, forbid, units, actor: {officialId}}) {
       allow('read', participantSubject, {unitId: {$in: units('governor', 'deputy-governor', 'head-of-office')}})
-      allow(['read', 'name'], participantSubject, {unitId: {$in: units(...developmentEditorRoles, 'agency-hr-clerk', 'unit-head')}})
+      allow(['read', 'name'], participantSubject, {
+        unitId: {$in: units(...developmentEditorRoles, 'agency-hr-clerk', 'unit-head')},
+      })
       allow('judge', participantSubject, {unitId: {$in: units(...developmentEditorRoles)}})
       if (officialId === null) return
       allow('read', participantSubject, {officialId})

@@ -16,9 +16,14 @@ import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions, type RowSelection, requireSelectedRows} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {type DecorationFamily, type DecorationProposal, decorationProposals} from './decoration.ts'
-import {type DecorationListRow, decorationOfficialsFilter, streamDecorationRows, toBuddhistCalendarYear, type DecorationView} from './list.ts'
-import {hasDecorationOrHigher, normaliseDecorationName} from './reach.ts'
-
+import {hasDecorationOrHigher, normaliseDecorationName} from './eligibility.ts'
+import {
+  type DecorationListRow,
+  type DecorationView,
+  decorationOfficialsFilter,
+  streamDecorationRows,
+  toBuddhistCalendarYear,
+} from './list.ts'
 
 const decorationOptions = plainOptions(decorationNames)
 
@@ -73,7 +78,8 @@ export function adaptDecorationFields(view: DecorationView, body: Record<string,
 
 export function validateDecorationStep({sentOn, grantedOn}: StepInput, year: number, today: Day) {
   if (sentOn && sentOn > today) return [problemAt('sentOn', 'decoration.problem.notYet')]
-  if (grantedOn && toBuddhistCalendarYear(grantedOn) < year) return [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
+  if (grantedOn && toBuddhistCalendarYear(grantedOn) < year)
+    return [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
   return grantedOn && grantedOn > today ? [problemAt('grantedOn', 'decoration.problem.notYet')] : []
 }
 
@@ -84,8 +90,10 @@ export const isOwnDecorationRow = (actor: Caller['actor'], officialId: string, n
   actor.officialId ? officialId === actor.officialId : isSamePerson({name}, actor)
 
 /** Whether the user may act on a row of the decorations list. Users can never act on their own row. */
-export const canEditDecorationRow = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: DecorationListRow): boolean =>
-  !isOwnDecorationRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
+export const canEditDecorationRow = (
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+  {career}: DecorationListRow,
+): boolean => !isOwnDecorationRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
 
 /** Identifies the displayed list. `within` repeats the filter that the user applied. */
 type ListSelection = {year: number; view: DecorationView; within?: (row: DecorationListRow) => boolean}
@@ -103,7 +111,9 @@ export async function applyDecorationStep(
 ): Promise<number> {
   if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
   await lockProvinces(tx)
-  const listed = await Array.fromAsync(streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today))
+  const listed = await Array.fromAsync(
+    streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today),
+  )
   const rows = requireSelectedRows(
     listed.filter((row) => row.view === view && within(row) && canEditDecorationRow(tx, row)),
     ticks,
@@ -134,7 +144,13 @@ type Choice = {decoration: string; ground: string}
  * Nominates each row for the class that HR chose or, without a choice, the class from the eligibility table. A choice
  * replaces the class of an existing nomination.
  */
-async function propose(tx: Tx, year: number, rows: DecorationListRow[], wholeList: DecorationListRow[], choice: Choice | null) {
+async function propose(
+  tx: Tx,
+  year: number,
+  rows: DecorationListRow[],
+  wholeList: DecorationListRow[],
+  choice: Choice | null,
+) {
   const occupied = new Set(wholeList.flatMap(({id, proposal}) => (proposal ? id : [])))
   const problems: Problem[] = []
   const added = []
@@ -155,7 +171,12 @@ async function propose(tx: Tx, year: number, rows: DecorationListRow[], wholeLis
   await decorationProposals.addAll(tx, added, 'proposed')
 }
 
-async function setProposalState(tx: Tx, rows: DecorationListRow[], input: Partial<DecorationProposal>, state: DecorationProposal['state']) {
+async function setProposalState(
+  tx: Tx,
+  rows: DecorationListRow[],
+  input: Partial<DecorationProposal>,
+  state: DecorationProposal['state'],
+) {
   for (const {proposal} of rows) await decorationProposals.change(tx, proposal!, {...input, state}, state)
 }
 
@@ -171,7 +192,9 @@ async function announce(tx: Tx, rows: DecorationListRow[], input: {gazette: stri
   }
   await setProposalState(tx, rows, input, 'announced')
   const granted = rows
-    .filter(({career, decoration}) => !career.decorations.some(({name}) => normaliseDecorationName(name) === decoration))
+    .filter(
+      ({career, decoration}) => !career.decorations.some(({name}) => normaliseDecorationName(name) === decoration),
+    )
     .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
   await recordDecorations(tx, granted, input.grantedOn, input.gazette)
 }

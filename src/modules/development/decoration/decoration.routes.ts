@@ -1,52 +1,58 @@
-import {type Caller, can, canSome, translateCitation, type Deps, type Translate} from '#core'
+import {type Caller, can, canSome, type Deps, type Translate, translateCitation} from '#core'
 import {forbidden, notFound, sumCounts} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadUnitDirectoryOnDate, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
 import {
+  buildOpenWorkCard,
+  buildTranslatedOptions,
   type Ctx,
   callout,
-  validateRowSelection,
   fact,
   formGroup,
   formModel,
-  buildOpenWorkCard,
-  buildTranslatedOptions,
   parseQueryParams,
   type Routes,
   readPageOffset,
   type ShownForm,
   tickFields,
   tickPage,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
   translatorFor,
+  validateRowSelection,
   withQuery,
 } from '#web'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {decorationListType} from '../document/document.ts'
 import {buildObjectionQuestions, buildUnsignedNomineeQuestions} from '../document/warnings.ts'
-import {applyDecorationStep, validateDecorationStep, adaptDecorationFields, isOwnDecorationRow, canEditDecorationRow, decorationStepFields} from './decoration.actions.ts'
+import {
+  adaptDecorationFields,
+  applyDecorationStep,
+  canEditDecorationRow,
+  decorationStepFields,
+  isOwnDecorationRow,
+  validateDecorationStep,
+} from './decoration.actions.ts'
 import {countEarlierPendingProposals, listDecorationYears} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
+import {citation, type DecorationCriteria, findDecorationCriteria, findHighestDecoration} from './eligibility.ts'
 import {decorationImportPath} from './import.actions.ts'
 import {
   careerUpTo,
-  isEligibilityYear,
   type DecorationListRow,
+  type DecorationView,
   decorationOfficialsFilter,
+  decorationViews,
+  isEligibilityYear,
   listedUnitId,
-  streamDecorationRows,
-  pastDecorationReferenceDate,
   loadDecorationListIndex,
   loadDecorationRows,
+  pastDecorationReferenceDate,
+  streamDecorationRows,
   toBuddhistCalendarYear,
-  type DecorationView,
-  decorationViews,
 } from './list.ts'
-import {citation, findHighestDecoration, type DecorationCriteria, findDecorationCriteria} from './reach.ts'
-
 
 const columnLabelKeys = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
 
@@ -120,7 +126,10 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     fields: {...tickFields, ...decorationStepFields},
     adapt: ({view}, ctx) => adaptDecorationFields(view, ctx.state.body),
     widgets: ({view}) => ({
-      step: {options: (t) => buildTranslatedOptions([view, 'drop', view === 'sent' ? 'back' : 'change'], 'decoration.step', t)},
+      step: {
+        options: (t) =>
+          buildTranslatedOptions([view, 'drop', view === 'sent' ? 'back' : 'change'], 'decoration.step', t),
+      },
       decoration: {optional: view !== 'not'},
       ground: {optional: view !== 'not'},
       reason: {optional: view === 'sent'},
@@ -131,7 +140,9 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     check: (input, {year, today}) => [...validateDecorationStep(input, year, today), ...validateRowSelection(input)],
     async questions({year, today, view, within}, {sentOn, all, ids}, {state: {caller}}) {
       if (!sentOn) return []
-      const listed = await Array.fromAsync(streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today))
+      const listed = await Array.fromAsync(
+        streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today),
+      )
       const rows = listed.filter(
         (row) => row.view === view && within(row) && canEditDecorationRow(caller, row) && (all || ids.includes(row.id)),
       )
@@ -156,7 +167,9 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : toBuddhistCalendarYear(today)
   const pastDay = pastDecorationReferenceDate(year, today)
   const directory = await (pastDay ? loadUnitDirectoryOnDate(db, pastDay) : unitDirectory(db))
-  const view = decorationViews.find((each) => each === query.view) ?? (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
+  const view =
+    decorationViews.find((each) => each === query.view) ??
+    (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
     unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
@@ -180,7 +193,9 @@ async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view
   const inView = groups.filter((group) => group.view === view)
   const editable = inView.filter(({unitId}) => can(ability, 'edit', 'DecorationProposal', {unitId}))
   const total = sumCounts(
-    editable.map(({places}) => places.filter(({officialId, name}) => !isOwnDecorationRow(actor, officialId, name)).length),
+    editable.map(
+      ({places}) => places.filter(({officialId, name}) => !isOwnDecorationRow(actor, officialId, name)).length,
+    ),
   )
   const end = before + tickPageSize + 1
   const shown = inView
@@ -214,7 +229,14 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const before = readPageOffset(ctx)
   const {counts, rows, total} = await readPage(deps, caller, request, before)
   const terms = isEligibilityYear(year, today) ? findDecorationCriteria(year) : null
-  const years = [...new Set([...(await listDecorationYears(deps.db)), toBuddhistCalendarYear(today), toBuddhistCalendarYear(today) + 1, year])].sort()
+  const years = [
+    ...new Set([
+      ...(await listDecorationYears(deps.db)),
+      toBuddhistCalendarYear(today),
+      toBuddhistCalendarYear(today) + 1,
+      year,
+    ]),
+  ].sort()
   const ofYears = years.map((each) => ({
     label: String(each),
     href: `${decorationsPath}?year=${each}${unit && `&unit=${unit}`}`,
@@ -228,7 +250,8 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const hiddenFields = Object.entries({year, view}).map(([name, value]) => ({name, value}))
   const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
   const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
-  const open = year === toBuddhistCalendarYear(today) ? await countEarlierPendingProposals(deps.db, caller.ability, year) : []
+  const open =
+    year === toBuddhistCalendarYear(today) ? await countEarlierPendingProposals(deps.db, caller.ability, year) : []
   const earlier = open.map((each) => ({
     label: t('decoration.titleOf', {year: each.year}),
     note: t('decoration.counted', {label: t(`decoration.state.${each.state}`), count: Number(each.count)}),
@@ -267,7 +290,9 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const isByTable = view === 'reach' || view === 'not'
-  const all = await Array.fromAsync(streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today))
+  const all = await Array.fromAsync(
+    streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today),
+  )
   const listed = all.filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
@@ -279,8 +304,11 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const sheet = {
     name: `${t('decoration.titleOf', {year})} ${t(`decoration.state.${view}`)}`,
     sheet: t(`decoration.state.${view}`),
-    headings: [...columnLabelKeys, ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`)].map(
-      (key) => (key === columnLabelKeys.at(-1) && isByTable ? `${t(key)} (${certaintyCallout(lang, t).title})` : t(key)),
+    headings: [
+      ...columnLabelKeys,
+      ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`),
+    ].map((key) =>
+      key === columnLabelKeys.at(-1) && isByTable ? `${t(key)} (${certaintyCallout(lang, t).title})` : t(key),
     ),
     widths: [30, 40, 40, 32, 70, 45, 18, 14],
     wrap: true,

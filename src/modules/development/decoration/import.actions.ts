@@ -2,7 +2,7 @@
 
 import {type Caller, can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {type TableForm, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type TableForm} from '#lib/tables'
 import {
   decorationNames,
   isOwnFile,
@@ -18,7 +18,7 @@ import {problemAt} from '#web/fields'
 import {loadOfficialSummaries} from '../names.store.ts'
 import {readAppointmentDay} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {normaliseDecorationName} from './reach.ts'
+import {normaliseDecorationName} from './eligibility.ts'
 
 export const decorationImportPath = `${decorationsPath}/import`
 export const maxDecorationImportRows = 5000

@@ -1,7 +1,7 @@
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type DefinePages, formGroup} from '#web'
 import {decorationsPath} from './decoration.ts'
-import {decorationsIntake, decorationImportPath, maxDecorationImportRows} from './import.actions.ts'
+import {decorationImportPath, decorationsIntake, maxDecorationImportRows} from './import.actions.ts'
 
 export const decorationImportRoutes: DefinePages = (router, deps) => {
   formGroup(router, deps, {

@@ -6,7 +6,13 @@ import {type Career, streamCareers} from '#modules/personnel'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {listYearAndPendingProposals} from './decoration.store.ts'
 import {type DecorationFamily, type DecorationProposal, decorationProposalStates} from './decoration.ts'
-import {hasDecorationOrHigher, checkMedalEligibility, checkOrderEligibility, findDecorationCriteria, type DecorationEligibility} from './reach.ts'
+import {
+  checkMedalEligibility,
+  checkOrderEligibility,
+  type DecorationEligibility,
+  findDecorationCriteria,
+  hasDecorationOrHigher,
+} from './eligibility.ts'
 
 export const decorationViews = ['reach', 'not', ...decorationProposalStates] as const
 export type DecorationView = (typeof decorationViews)[number]
@@ -33,10 +39,12 @@ export const toBuddhistCalendarYear = (today: Day): number => yearOf(today) + bu
  * Whether eligibility is calculated for a year: only last year, whose announcement may be pending, this year and next
  * year. Current personnel files cannot show eligibility in earlier years.
  */
-export const isEligibilityYear = (year: number, today: Day): boolean => Math.abs(year - toBuddhistCalendarYear(today)) <= 1
+export const isEligibilityYear = (year: number, today: Day): boolean =>
+  Math.abs(year - toBuddhistCalendarYear(today)) <= 1
 
 /** Returns the year's ceremony date. The decorations list shows positions and units as of that date. */
-export const decorationReferenceDate = (year: number): Day => findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
+export const decorationReferenceDate = (year: number): Day =>
+  findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
 
 /**
  * Returns the year's ceremony date if it has passed. Until then it returns undefined, and the list uses current
@@ -57,7 +65,10 @@ export const careerUpTo = (career: Career, year: number): Career => ({
  * Makes an official ineligible while an earlier year's nomination is pending. The personnel file shows that decoration
  * only after its announcement.
  */
-const blockIfPending = (verdict: DecorationEligibility, earlier: DecorationProposal | undefined): DecorationEligibility =>
+const blockIfPending = (
+  verdict: DecorationEligibility,
+  earlier: DecorationProposal | undefined,
+): DecorationEligibility =>
   earlier
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
@@ -78,7 +89,10 @@ function findObjections(
   ]
 }
 
-function findOverriddenVerdict({state, decoration, ground}: DecorationProposal, verdict: DecorationEligibility | null): DecorationEligibility | undefined {
+function findOverriddenVerdict(
+  {state, decoration, ground}: DecorationProposal,
+  verdict: DecorationEligibility | null,
+): DecorationEligibility | undefined {
   if ((state !== 'proposed' && state !== 'sent') || ground === null || verdict?.decoration === decoration) return
   // The verdict on the service medal is null until the required years of service are complete.
   return verdict ?? {decoration: null, why: []}
@@ -109,7 +123,8 @@ export async function* streamDecorationRows(
     for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
-      const ofFile = terms && (family === 'order' ? checkOrderEligibility : checkMedalEligibility)(careerUpTo(career, year), terms)
+      const ofFile =
+        terms && (family === 'order' ? checkOrderEligibility : checkMedalEligibility)(careerUpTo(career, year), terms)
       const verdict = ofFile && blockIfPending(ofFile, awaited.get(id))
       if (proposal) {
         const why = findObjections(proposal, career, verdict)

@@ -1,8 +1,8 @@
 import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {
-  createApprovalAuthority,
   correctEarlierApproval,
+  createApprovalAuthority,
   findPaperApproval,
   submitForApproval,
   validateAmendmentDay,
@@ -16,7 +16,13 @@ import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts
 import {findDevelopmentYear} from '../year/year.store.ts'
 import {developmentDocumentTemplate} from './document.paper.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
-import {type DevelopmentDocumentKey, developmentDocumentSubject, developmentDocuments, developmentPlanType, developmentApprovalActName} from './document.ts'
+import {
+  type DevelopmentDocumentKey,
+  developmentApprovalActName,
+  developmentDocumentSubject,
+  developmentDocuments,
+  developmentPlanType,
+} from './document.ts'
 
 /** Returns the id of a year's document, which is created if it does not exist. @throws Refusal forbidden */
 export async function ensureDevelopmentDocument(tx: Tx, key: DevelopmentDocumentKey): Promise<string> {
@@ -28,7 +34,8 @@ export async function ensureDevelopmentDocument(tx: Tx, key: DevelopmentDocument
 
 async function assertHasContent(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey): Promise<void> {
   if (matter === developmentPlanType) {
-    if (!(await findDevelopmentYear(db, {unitId, fiscalYear: year}))) throw conflict('developmentDocument.problem.noAims')
+    if (!(await findDevelopmentYear(db, {unitId, fiscalYear: year})))
+      throw conflict('developmentDocument.problem.noAims')
   } else if ((await listProvinceDecorationProposals(db, unitId, year)).length === 0)
     throw conflict('developmentDocument.problem.nobody')
 }
@@ -39,7 +46,12 @@ async function assertHasContent(db: Reader, {unitId, matter, year}: DevelopmentD
  * @returns the approval request's ID
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function proposeDevelopmentDocument(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
+export async function proposeDevelopmentDocument(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: YearlyProposal,
+): Promise<string> {
   const document = await developmentDocuments.lockForUpdate(tx, id, 'propose', null)
   const requests = await readDevelopmentApprovals(tx.db, document)
   if (requests.open) throw conflict('decision.problem.onItsWay')
@@ -51,7 +63,8 @@ export async function proposeDevelopmentDocument(tx: Tx, deps: Deps, id: string,
   ]
   if (problems.length > 0) throw invalid(problems)
   developmentDocuments.tell(tx, document, 'proposed', note ? {reason: note} : {})
-  if (earlier) await markFromPaper(tx, deps, developmentApprovalActName, {subjectId: id, unitId: document.unitId}, earlier)
+  if (earlier)
+    await markFromPaper(tx, deps, developmentApprovalActName, {subjectId: id, unitId: document.unitId}, earlier)
   return submitForApproval(tx, deps, {...input, matter: document.matter, subjectId: id})
 }
 

@@ -5,12 +5,25 @@ import {listOfficialIdsAndNames} from '#modules/personnel'
 import {type ApprovalKind, yearlyDocumentRoutes} from '#services/approvals'
 import {isSamePerson} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
-import {citation} from '../decoration/reach.ts'
+import {citation} from '../decoration/eligibility.ts'
 import {proposeDevelopmentDocument, restorePreviousApproval} from './document.actions.ts'
-import {buildDevelopmentSheet, developmentDocumentTemplate, developmentPrintView, readFrozenText, requireDevelopmentAuthor} from './document.paper.ts'
+import {
+  buildDevelopmentSheet,
+  developmentDocumentTemplate,
+  developmentPrintView,
+  readFrozenText,
+  requireDevelopmentAuthor,
+} from './document.paper.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
 import {buildDevelopmentDocument} from './document.text.ts'
-import {developmentDocumentPath, developmentDocumentSubject, developmentDocuments, decorationListType, type DevelopmentDocumentType, developmentPlanType} from './document.ts'
+import {
+  type DevelopmentDocumentType,
+  decorationListType,
+  developmentDocumentPath,
+  developmentDocumentSubject,
+  developmentDocuments,
+  developmentPlanType,
+} from './document.ts'
 import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
 const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({

@@ -1,28 +1,28 @@
 import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
 import {
+  buildApprovalRequest,
   describeDocumentRequests,
   listRequestDifferences,
-  buildApprovalRequest,
   requestDocumentName,
   toDocumentView,
 } from '#services/approvals'
 import {wordingPath} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import type {Lang} from '#thai'
-import {callout, pageHead, loadRecordPanels} from '#web'
+import {callout, loadRecordPanels, pageHead} from '#web'
 import {decorationsPath} from '../decoration/decoration.ts'
 import {developmentYearCrumbs} from '../requested-year.ts'
 import {developmentApprovalKinds} from './document.approval.ts'
 import {readFrozenText} from './document.paper.ts'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
+  type DevelopmentDocument,
   type DevelopmentDocumentKey,
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocumentTitle,
   developmentPlanType,
-  type DevelopmentDocument,
 } from './document.ts'
 
 export const developmentDocumentCrumbs = ({matter, year}: DevelopmentDocumentKey, t: Translate) =>

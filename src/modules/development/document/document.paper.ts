@@ -2,20 +2,25 @@
 import type {Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
-  parseDecisionContent,
   type DecisionTable,
   findOfficeHolderName,
-  formatSignerNameLine,
-  parseFrozenNames,
-  loadOfficeNames,
   formatOfficePosition,
-  toDocumentView,
+  formatSignerNameLine,
   listDecisionSteps,
+  loadOfficeNames,
+  parseDecisionContent,
+  parseFrozenNames,
+  toDocumentView,
 } from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {readDevelopmentApprovals} from './document.store.ts'
-import {developmentDocumentPath, developmentDocumentSubject, developmentDocuments, type DevelopmentDocumentType} from './document.ts'
+import {
+  type DevelopmentDocumentType,
+  developmentDocumentPath,
+  developmentDocumentSubject,
+  developmentDocuments,
+} from './document.ts'
 
 type Text = Pick<ApprovalRequest, 'title' | 'unitId' | 'unitName' | 'document'>
 
@@ -40,7 +45,10 @@ export const buildDevelopmentSheet = (id: string, text: Text, signature: string[
 
 export async function buildDevelopmentDraftSheet(deps: Deps, id: string, text: Text) {
   const name = await findOfficeHolderName(deps, deps.db, 'governor', text.unitId)
-  return buildDevelopmentSheet(id, text, [formatSignerNameLine(name), formatOfficePosition('governor', await loadOfficeNames(deps, deps.db, text.unitId))])
+  return buildDevelopmentSheet(id, text, [
+    formatSignerNameLine(name),
+    formatOfficePosition('governor', await loadOfficeNames(deps, deps.db, text.unitId)),
+  ])
 }
 
 /**
@@ -49,7 +57,11 @@ export async function buildDevelopmentDraftSheet(deps: Deps, id: string, text: T
  */
 export const requireDevelopmentAuthor: RequireAuthor = async (_, db, {ability}, id) => {
   const {unitId} = await developmentDocuments.require(db, ability, id, 'propose')
-  return {record: {subject: developmentDocumentSubject, subjectId: id, unitId}, href: developmentDocumentPath(id), stage: 'draft'}
+  return {
+    record: {subject: developmentDocumentSubject, subjectId: id, unitId},
+    href: developmentDocumentPath(id),
+    stage: 'draft',
+  }
 }
 
 /**

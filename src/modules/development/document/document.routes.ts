@@ -5,20 +5,25 @@ import {draftCallout, showDraftDocument, showIssuedDocument} from '#services/doc
 import {type Ctx, type DefinePages, formGroup, loadById, parseQueryParams, show} from '#web'
 import {requireDevelopmentYear} from '../requested-year.ts'
 import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
-import {developmentDocumentCrumbs, developmentDocumentPage, buildDevelopmentDraft} from './document.page.ts'
-import {buildDevelopmentDraftSheet, developmentDocumentTemplate, developmentPrintView, readFrozenText} from './document.paper.ts'
+import {buildDevelopmentDraft, developmentDocumentCrumbs, developmentDocumentPage} from './document.page.ts'
+import {
+  buildDevelopmentDraftSheet,
+  developmentDocumentTemplate,
+  developmentPrintView,
+  readFrozenText,
+} from './document.paper.ts'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
+  type DevelopmentDocument,
   type DevelopmentDocumentKey,
+  developmentApprovalActName,
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocuments,
   developmentDocumentTitle,
   developmentDocumentTypes,
-  newDevelopmentDocumentPath,
   developmentPlanType,
-  developmentApprovalActName,
-  type DevelopmentDocument,
+  newDevelopmentDocumentPath,
 } from './document.ts'
 import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
@@ -31,8 +36,11 @@ export const developmentDocumentRoutes: DefinePages = (router, deps) => {
     path: developmentDocumentPath('new'),
     async load(ctx: Ctx) {
       const {unitId, fiscalYear: year} = await requireDevelopmentYear(ctx, deps, 'edit')
-      const matter = developmentDocumentTypes.find((each) => each === (parseQueryParams(ctx).matter ?? developmentPlanType))
-      if (!matter || !can(ctx.state.caller.ability, 'propose', developmentDocumentSubject, {unitId, matter})) throw notFound()
+      const matter = developmentDocumentTypes.find(
+        (each) => each === (parseQueryParams(ctx).matter ?? developmentPlanType),
+      )
+      if (!matter || !can(ctx.state.caller.ability, 'propose', developmentDocumentSubject, {unitId, matter}))
+        throw notFound()
       return {unitId, matter, year}
     },
     page: (key) => ({action: newDevelopmentDocumentPath(key)}),
@@ -58,7 +66,10 @@ export const developmentDocumentRoutes: DefinePages = (router, deps) => {
     subject: developmentDocumentSubject,
     signedAct: developmentApprovalActName,
     load: loadById(deps, developmentDocuments, 'propose'),
-    above: (row, t) => [...developmentDocumentCrumbs(row, t), {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)}],
+    above: (row, t) => [
+      ...developmentDocumentCrumbs(row, t),
+      {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)},
+    ],
     draftLinks: ({id, matter}, t) =>
       draftCallout(t, requestDocumentName(matter), id, `${developmentDocumentPath(id)}/print?draft=1`),
     warnings: ({id}, t) => listDevelopmentDocumentWarnings(deps, id, t),

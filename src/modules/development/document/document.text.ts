@@ -1,7 +1,7 @@
 // Builds the text of the development plan and of the decorations list from the records of their year.
 import {inBatches, type Reader, translator} from '#core'
-import {loadUnitDirectoryOnDate, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
-import {type ApprovalKind, markAmendment, createNameFreezer, toDocumentBlocks} from '#services/approvals'
+import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate, type OfficialPositionSummary} from '#modules/personnel'
+import {type ApprovalKind, createNameFreezer, markAmendment, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
@@ -38,7 +38,12 @@ async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocument
   })
 }
 
-async function buildList(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string, freezeName: FreezeName) {
+async function buildList(
+  db: Reader,
+  {unitId, matter, year}: DevelopmentDocumentKey,
+  province: string,
+  freezeName: FreezeName,
+) {
   const day = decorationReferenceDate(year)
   const proposals = await listProvinceDecorationProposals(db, unitId, year)
   const posts = new Map<string, OfficialPositionSummary>()

@@ -1,8 +1,8 @@
 // The development plan or the decorations list of a year, as a document that the governor approves.
 // The row only identifies the document. Its approval requests hold the texts, states, dates and signatures.
-import {entity, buildNameLookup, translator} from '#core'
+import {buildNameLookup, entity, translator} from '#core'
 import {proposerActions} from '#services/approvals'
-import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
+import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
 
 export const developmentPlanType = 'development-plan'
 export const decorationListType = 'decoration-list'
@@ -43,7 +43,10 @@ export const developmentDocuments = entity('developmentDocument', {
     href: developmentDocumentPath,
     abilities({allow, provinces, units}) {
       // The list names people of all agencies, so it needs a role over the whole province.
-      const unitIds = {[developmentPlanType]: provinces(...developmentEditorRoles), [decorationListType]: units(...developmentEditorRoles)}
+      const unitIds = {
+        [developmentPlanType]: provinces(...developmentEditorRoles),
+        [decorationListType]: units(...developmentEditorRoles),
+      }
       for (const matter of developmentDocumentTypes) {
         const condition = {matter, unitId: {$in: unitIds[matter]}}
         allow(['read', 'propose'], developmentDocumentSubject, condition)

@@ -1,5 +1,5 @@
 // Warnings for the people who propose, sign and send the development plan and the decorations list.
-import {sqlTrue, type Deps, type Reader, type Translate} from '#core'
+import {type Deps, type Reader, sqlTrue, type Translate} from '#core'
 import type {Message} from '#lib'
 import {parseDecisionContent, parseFrozenNames} from '#services/approvals'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
@@ -50,7 +50,11 @@ export const buildObjectionQuestions = (rows: DecorationListRow[]): Message[] =>
     }))
 
 /** Returns a question for each row whose person and class are not on the signed list, if a list was signed. */
-export async function buildUnsignedNomineeQuestions(db: Reader, key: DevelopmentDocumentKey, rows: DecorationListRow[]): Promise<Message[]> {
+export async function buildUnsignedNomineeQuestions(
+  db: Reader,
+  key: DevelopmentDocumentKey,
+  rows: DecorationListRow[],
+): Promise<Message[]> {
   const [signed] = (await readDevelopmentApprovals(db, await findDevelopmentDocument(db, key))).approved
   if (!signed) return []
   const names = parseFrozenNames(signed) ?? {}

@@ -1,8 +1,8 @@
 import {
   can,
   type Deps,
-  hasChangedFields,
   type EventExtras,
+  hasChangedFields,
   insertOrRefuse,
   type Reader,
   type ReasonOnlyInput,
@@ -12,7 +12,7 @@ import {
 } from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {loadSuperiorsLookup} from '#modules/performance'
-import {leftService, recordSuperiorSignature, provinceOfUnit} from '#modules/personnel'
+import {leftService, provinceOfUnit, recordSuperiorSignature} from '#modules/personnel'
 import {assertRecordUnused} from '#services/disposal'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -21,18 +21,23 @@ import {problemAt} from '#web/fields'
 import {resolveNomineeIds} from '../course/course.actions.ts'
 import {loadOfficialSummaries} from '../names.store.ts'
 import {validateStartBeforeEnd} from '../requested-year.ts'
-import {loadStaffIdsOnDate, type DevelopmentYearKey} from '../year/year.store.ts'
-import {listPlanActivities, findAppraisalWithNeeds, findIndividualPlan, listActiveIndividualPlans} from './plan.store.ts'
+import {type DevelopmentYearKey, loadStaffIdsOnDate} from '../year/year.store.ts'
 import {
-  type PlanActivity,
-  planActivities,
+  findAppraisalWithNeeds,
+  findIndividualPlan,
+  listActiveIndividualPlans,
+  listPlanActivities,
+} from './plan.store.ts'
+import {
   activityFollowUpStatuses,
-  isPlanAgreed,
-  isActivityFinished,
   developmentMethods,
   type IndividualPlan,
   individualPlanSubject,
   individualPlans,
+  isActivityFinished,
+  isPlanAgreed,
+  type PlanActivity,
+  planActivities,
 } from './plan.ts'
 
 /** Returns the period from today to the end of a fiscal year, or the whole year if it is not the current year. */
@@ -45,17 +50,27 @@ export const remainingFiscalYearPeriod = (fiscalYear: number, today: string) => 
  * Locks an official's individual plan for a year, creating the plan if it does not exist.
  * @throws Refusal forbidden, conflict
  */
-async function lockOrCreatePlan(tx: Tx, officialId: string, fiscalYear: number, appraisalId: string | null): Promise<IndividualPlan> {
+async function lockOrCreatePlan(
+  tx: Tx,
+  officialId: string,
+  fiscalYear: number,
+  appraisalId: string | null,
+): Promise<IndividualPlan> {
   const existing = await findIndividualPlan(tx.db, officialId, fiscalYear)
   if (existing) return individualPlans.lockForUpdate(tx, existing.id, 'write', null)
   const official = (await loadOfficialSummaries(tx.db, [officialId])).get(officialId)
   const [place] = await loadReportingLines(tx.db, official ? [official] : [], tx.today)
   if (!place) throw notFound()
   if (official?.status === leftService) {
-    const staff = await loadStaffIdsOnDate(tx.db, await provinceOfUnit(tx.db, place.unitId), fiscalYearStart(fiscalYear))
+    const staff = await loadStaffIdsOnDate(
+      tx.db,
+      await provinceOfUnit(tx.db, place.unitId),
+      fiscalYearStart(fiscalYear),
+    )
     if (!staff.has(officialId)) throw conflict('individualPlan.problem.left')
   }
-  const execute = () => individualPlans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
+  const execute = () =>
+    individualPlans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
   return individualPlans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
 }
 
@@ -70,7 +85,12 @@ async function addNeeds(tx: Tx, plan: IndividualPlan, needs: Partial<PlanActivit
   const existing = await listPlanActivities(tx.db, plan.id)
   const rows = needs
     .filter(({need, way}) => !existing.some((it) => it.need === need && (!way || it.way === way)))
-    .map(({need = '', way = null, method = null}) => ({need, way, method, ...remainingFiscalYearPeriod(plan.fiscalYear, tx.today)}))
+    .map(({need = '', way = null, method = null}) => ({
+      need,
+      way,
+      method,
+      ...remainingFiscalYearPeriod(plan.fiscalYear, tx.today),
+    }))
   if (rows.length === 0) return
   await planActivities.addAll(
     tx,
@@ -152,7 +172,12 @@ export function findPlanAgreementObstacle(all: readonly PlanActivity[]): string 
   return all.some(({way}) => way === null) ? 'individualPlan.problem.noWay' : null
 }
 
-async function recordAgreement(tx: Tx, plan: IndividualPlan, agreementColumns: Partial<IndividualPlan>, verb: string): Promise<void> {
+async function recordAgreement(
+  tx: Tx,
+  plan: IndividualPlan,
+  agreementColumns: Partial<IndividualPlan>,
+  verb: string,
+): Promise<void> {
   const all = await listPlanActivities(tx.db, plan.id)
   const hindrance = isPlanAgreed(plan) ? 'individualPlan.problem.agreed' : findPlanAgreementObstacle(all)
   if (hindrance) throw conflict(hindrance)
@@ -166,13 +191,20 @@ const deriveAgreedState = (all: readonly PlanActivity[]) => (all.every(isActivit
 /** Records that the official or the superior agrees to this version of the plan. Either may agree first. */
 export async function agreeToIndividualPlan(tx: Tx, id: string, version: number): Promise<void> {
   const plan = await individualPlans.lockForUpdate(tx, id, 'read', version)
-  if (can(tx.ability, 'accept', individualPlanSubject, plan)) return recordAgreement(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
+  if (can(tx.ability, 'accept', individualPlanSubject, plan))
+    return recordAgreement(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
   tx.require('approve', individualPlanSubject, plan)
   await recordAgreement(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
 }
 
 /** Records that both parties signed the printed plan, for people without an account. */
-export async function recordPlanSignedOnPaper(tx: Tx, deps: Deps, id: string, signedOn: Day, version: number): Promise<void> {
+export async function recordPlanSignedOnPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  signedOn: Day,
+  version: number,
+): Promise<void> {
   const plan = await individualPlans.lockForUpdate(tx, id, 'transcribe', version)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
   const agreementColumns = {
@@ -206,7 +238,8 @@ export async function recordActivityProgress(
   const activity = await planActivities.locked(tx, activityId, null, {planId: id})
   if (activity.progress === 'moved' && input.progress === 'moved') throw conflict('individualPlan.problem.settled')
   const settles = input.progress !== 'running' || isActivityFinished(activity)
-  if (settles && !can(tx.ability, 'settle', individualPlanSubject, plan)) throw forbidden('individualPlan.problem.settles')
+  if (settles && !can(tx.ability, 'settle', individualPlanSubject, plan))
+    throw forbidden('individualPlan.problem.settles')
   await planActivities.change(tx, activity, input, 'followed')
   if (activity.progress === 'moved') await removeMovedCopy(tx, plan, activity)
   if (input.progress === 'moved')
@@ -217,7 +250,11 @@ export async function recordActivityProgress(
 }
 
 /** Removes the copy of a moved activity from next year's plan, unless someone has already agreed to that plan. */
-async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: IndividualPlan, {need, way}: PlanActivity): Promise<void> {
+async function removeMovedCopy(
+  tx: Tx,
+  {officialId, fiscalYear}: IndividualPlan,
+  {need, way}: PlanActivity,
+): Promise<void> {
   const next = await findIndividualPlan(tx.db, officialId, fiscalYear + 1)
   if (next?.state !== 'draft') return
   const copy = (await listPlanActivities(tx.db, next.id)).find(
@@ -243,11 +280,15 @@ export const individualPlanWithdrawal = individualPlans.withdrawal({
   async apply(tx, plan, {reason}: ReasonOnlyInput) {
     if (plan.state !== 'draft') return resetAgreement(tx, plan, {reason})
     if ((await listPlanActivities(tx.db, plan.id)).length > 0) throw conflict('individualPlan.problem.stays')
-    await assertRecordUnused(tx, 'development-plan', {[individualPlanSubject]: [plan.id]}, 'individualPlan.problem.stays')
+    await assertRecordUnused(
+      tx,
+      'development-plan',
+      {[individualPlanSubject]: [plan.id]},
+      'individualPlan.problem.stays',
+    )
     await individualPlans.remove(tx, plan, 'removed', {reason})
   },
 })
-
 
 type Official = {id: string; unitId: string}
 
@@ -277,7 +318,9 @@ export const syncPlanSuperiors: JobRunner = async (deps, {caller}) => {
   for (const [at, plan] of open.entries()) {
     const place = places[at]
     if (!place || !hasChangedFields(plan, place)) continue
-    await transact(deps, caller, async (tx) => individualPlans.change(tx, await individualPlans.locked(tx, plan.id, null), place, 'handed'))
+    await transact(deps, caller, async (tx) =>
+      individualPlans.change(tx, await individualPlans.locked(tx, plan.id, null), place, 'handed'),
+    )
     changed += 1
   }
   return {changed}

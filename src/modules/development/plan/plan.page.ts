@@ -1,17 +1,24 @@
 // The view models for the page and the printout of an individual development plan.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
-import {loadUnitDirectoryOnDate, formerOfficialNames, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {formerOfficialNames, loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {findOfficeHolderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
-import {formatTrainingPeriod, developmentYearCrumbs} from '../requested-year.ts'
-import {sumDevelopmentHours, readDevelopmentTargets} from '../year/year.store.ts'
-import {reportingDay, developmentYearPath} from '../year/year.ts'
+import {developmentYearCrumbs, formatTrainingPeriod} from '../requested-year.ts'
+import {readDevelopmentTargets, sumDevelopmentHours} from '../year/year.store.ts'
+import {developmentYearPath, reportingDay} from '../year/year.ts'
 import {findPlanAgreementObstacle} from './plan.actions.ts'
-import {listPlanActivities, findAppraisalWithNeeds, listCoursesForPlan} from './plan.store.ts'
-import {type PlanActivity, isPlanAgreed, isActivityFinished, type IndividualPlan, individualPlanPath, individualPlanSubject} from './plan.ts'
+import {findAppraisalWithNeeds, listCoursesForPlan, listPlanActivities} from './plan.store.ts'
+import {
+  type IndividualPlan,
+  individualPlanPath,
+  individualPlanSubject,
+  isActivityFinished,
+  isPlanAgreed,
+  type PlanActivity,
+} from './plan.ts'
 
 const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done: 'good'}
 const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
@@ -39,7 +46,10 @@ export const individualPlanCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Tran
  */
 async function loadPlanDetails(db: Reader, plan: IndividualPlan, today: Day) {
   const day = reportingDay(plan.fiscalYear, plan.officialAgreedOn ?? today)
-  const [all, [official]] = await Promise.all([listPlanActivities(db, plan.id), loadOfficialPositionsOnDate(db, [plan.officialId], day)])
+  const [all, [official]] = await Promise.all([
+    listPlanActivities(db, plan.id),
+    loadOfficialPositionsOnDate(db, [plan.officialId], day),
+  ])
   const [former] = (await formerOfficialNames(db, [plan.officialId], day)).values()
   const agency = (await loadUnitDirectoryOnDate(db, day)).get(official?.agencyId ?? '')?.label ?? null
   return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency}
@@ -143,7 +153,13 @@ export async function buildIndividualPlanDocument(deps: Deps, plan: IndividualPl
   const {db} = deps
   const governor = plan.superiorId
     ? null
-    : await findOfficeHolderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today))
+    : await findOfficeHolderOn(
+        deps,
+        db,
+        'governor',
+        plan.unitId,
+        plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today),
+      )
   const t = translator('th')
   const {all, ...official} = await loadPlanDetails(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`

@@ -1,35 +1,35 @@
 import {can, type Deps, type Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {loadUnitDirectoryOnDate, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {countDeletedInYear, showDeletedRecord} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {
+  buildPager,
   type Ctx,
   confirmButton,
-  loadEarlierWorkCard,
   field,
   formGroup,
+  getPageReader,
   listPage,
   loadById,
+  loadEarlierWorkCard,
   pageHead,
-  buildPager,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {loadOfficialSummaries} from '../names.store.ts'
-import {requireDevelopmentYear, developmentYearCrumbs, developmentYearTabs} from '../requested-year.ts'
+import {developmentYearCrumbs, developmentYearTabs, requireDevelopmentYear} from '../requested-year.ts'
 import type {DevelopmentYearKey} from '../year/year.store.ts'
-import {reportingDay, developmentYearPath, developmentYearSubject} from '../year/year.ts'
+import {developmentYearPath, developmentYearSubject, reportingDay} from '../year/year.ts'
 import * as act from './plan.actions.ts'
-import {individualPlanBadge, individualPlanCrumbs, buildIndividualPlanDocument, planPage} from './plan.page.ts'
-import {listPlanActivities, findIndividualPlan, listIndividualPlans, listEarlierUnfinishedPlans} from './plan.store.ts'
+import {buildIndividualPlanDocument, individualPlanBadge, individualPlanCrumbs, planPage} from './plan.page.ts'
+import {findIndividualPlan, listEarlierUnfinishedPlans, listIndividualPlans, listPlanActivities} from './plan.store.ts'
 import * as it from './plan.ts'
 
 const planRoute = it.individualPlanPath(':id')
@@ -42,7 +42,11 @@ export function planRoutes(router: Routes, deps: Deps): void {
     load: readable,
     back: ({id}) => it.individualPlanPath(id),
   })
-  listRoutes(router, deps, {path: it.individualPlansPath, view: 'development/plan/list', page: (ctx) => loadList(ctx, deps)})
+  listRoutes(router, deps, {
+    path: it.individualPlansPath,
+    view: 'development/plan/list',
+    page: (ctx) => loadList(ctx, deps),
+  })
   formGroup(router, deps, {messages: 'individualPlan'})('begin', {
     postTo: it.individualPlansPath,
     run: (tx, _, __, {ctx}) => act.beginIndividualPlan(tx, parseQueryParams(ctx).appraisal ?? null),
@@ -58,7 +62,8 @@ export function planRoutes(router: Routes, deps: Deps): void {
     fields: {names: field.textarea(40_000, {label: 'course.field.names', help: 'course.help.names', rows: 8})},
     page: ({fiscalYear}) => ({action: developmentYearPath(fiscalYear, '/plans/new')}),
     run: (tx, year, {names}) => act.beginPlansForOfficials(tx, year, names),
-    redirect: ([id, other], {fiscalYear}) => (id && !other ? it.individualPlanPath(id) : developmentYearPath(fiscalYear, '/plans')),
+    redirect: ([id, other], {fiscalYear}) =>
+      id && !other ? it.individualPlanPath(id) : developmentYearPath(fiscalYear, '/plans'),
   })
   router.get(planRoute, async (ctx) => {
     const {caller, lang} = ctx.state
@@ -75,7 +80,10 @@ export function planRoutes(router: Routes, deps: Deps): void {
     const document = await buildIndividualPlanDocument(deps, await readable(ctx), deps.clock.today())
     await showDocument(ctx, deps, 'development/plan/print', document)
   })
-  button('agreed', {postTo: `${planRoute}/agreement`, run: (tx, {id}, _, {version}) => act.agreeToIndividualPlan(tx, id, version)})
+  button('agreed', {
+    postTo: `${planRoute}/agreement`,
+    run: (tx, {id}, _, {version}) => act.agreeToIndividualPlan(tx, id, version),
+  })
   button('removed', {
     postTo: `${planRoute}/activities/:activity/removal`,
     run: (tx, {id}, _, {param, version}) => act.removePlanActivity(tx, id, param('activity'), version),
@@ -121,11 +129,16 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     load: withActivity,
     fields: act.activityProgressFields,
     adapt(plan, {state: {caller, body}}) {
-      const offered = can(caller.ability, 'settle', it.individualPlanSubject, plan) ? it.activityFollowUpStatuses : ['running']
+      const offered = can(caller.ability, 'settle', it.individualPlanSubject, plan)
+        ? it.activityFollowUpStatuses
+        : ['running']
       return {
         // The schema accepts every status, including those not offered, so that the action can explain who may complete
         // an activity.
-        progress: field.parsedBy(field.radios(offered, 'individualPlan.progress'), act.activityProgressFields.progress.schema),
+        progress: field.parsedBy(
+          field.radios(offered, 'individualPlan.progress'),
+          act.activityProgressFields.progress.schema,
+        ),
         // The hours field is hidden for a course, but is still accepted from an API client that sends it.
         ...(plan.activity.method === 'course' && !body.hours && {hours: null}),
       }
@@ -139,7 +152,8 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/withdrawal`,
     load: planTo('transcribe'),
     ...withdrawalForm(deps, act.individualPlanWithdrawal),
-    redirect: (_, {id, state, fiscalYear}) => (state === 'draft' ? developmentYearPath(fiscalYear, '/plans') : it.individualPlanPath(id)),
+    redirect: (_, {id, state, fiscalYear}) =>
+      state === 'draft' ? developmentYearPath(fiscalYear, '/plans') : it.individualPlanPath(id),
   })
   form('paper', {
     path: `${planRoute}/paper`,
@@ -180,7 +194,11 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const path = developmentYearPath(fiscalYear, '/plans')
   const first = from > 0 ? path : null
   const next = rows.length > perPage ? `${path}&from=${from + perPage}` : null
-  const begin = {action: it.individualPlansPath, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
+  const begin = {
+    action: it.individualPlansPath,
+    label: t('individualPlan.beginOwn'),
+    what: t('individualPlan.beginOwnWhat'),
+  }
   const place = {
     ...pageHead(t('individualPlan.one'), ...developmentYearCrumbs(fiscalYear, t)),
     lead: t('individualPlan.listLead', {year: fiscalYear}),
@@ -189,7 +207,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
     tabsAreYears: true,
     own: own ? it.individualPlanPath(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
-    forOthers: can(ability, 'edit', developmentYearSubject, {unitId}) ? developmentYearPath(fiscalYear, '/plans/new') : null,
+    forOthers: can(ability, 'edit', developmentYearSubject, {unitId})
+      ? developmentYearPath(fiscalYear, '/plans/new')
+      : null,
     pager: buildPager(first, next),
     earlier: await loadEarlierWorkCard(fiscalYear, {today, t}, async () =>
       (await listEarlierUnfinishedPlans(deps.db, ability, fiscalYear)).map((row) => ({

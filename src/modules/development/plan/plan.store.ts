@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
+import {type Ability, type Action, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
 import {leftService, provinceOfUnit} from '#modules/personnel'
 import {defineDeletingDisposable, extractRowTexts, wipeServiceData} from '#services/disposal'
@@ -24,7 +24,13 @@ export const listPlanActivities = (db: Reader, planId: string) =>
  * Finds a released appraisal, by its ID or as an official's latest, with the development needs that it identifies.
  * Returns null unless the user may read its result.
  */
-export async function findAppraisalWithNeeds(db: Reader, ability: Ability, by: 'id' | 'officialId', id: string, today: Day) {
+export async function findAppraisalWithNeeds(
+  db: Reader,
+  ability: Ability,
+  by: 'id' | 'officialId',
+  id: string,
+  today: Day,
+) {
   const form = await selectReleasedAppraisals(db, ability)
     .select(['appraisal.id', 'appraisal.officialId'])
     .where(`appraisal.${by}`, '=', id)
@@ -121,7 +127,10 @@ const hasPlans = createRowPrecheck((db) =>
  * activities.
  */
 export async function listPlansAwaitingUser(db: Reader, ability: Ability, today: Day) {
-  const rules = [...ability.rulesFor('accept', individualPlanSubject), ...ability.rulesFor('approve', individualPlanSubject)]
+  const rules = [
+    ...ability.rulesFor('accept', individualPlanSubject),
+    ...ability.rulesFor('approve', individualPlanSubject),
+  ]
   if (!(await hasPlans(db, rules))) return []
   const may = (action: Action<'IndividualPlan'>) => visible(ability, action, individualPlanSubject, 'individualPlan')
   return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})

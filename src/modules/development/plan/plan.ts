@@ -4,7 +4,7 @@ import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#
 import {getServingOfficialId} from '#modules/performance'
 import type {Day} from '#thai'
 import {createOfficialNameLookup} from '../names.store.ts'
-import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
+import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -76,7 +76,9 @@ const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor, tied
   const acting = mandates().filter(({mandate}) => mandate.office === 'governor' && mandate.matters === null)
   const governed = [...units('governor'), ...acting.flatMap((each) => each.units)]
   const leads = ['read', 'write', 'approve', 'settle'] as const
-  allow(['read', 'write', 'transcribe', 'settle'], individualPlanSubject, {unitId: {$in: units(...developmentEditorRoles)}})
+  allow(['read', 'write', 'transcribe', 'settle'], individualPlanSubject, {
+    unitId: {$in: units(...developmentEditorRoles)},
+  })
   allow('read', individualPlanSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
   allow(leads, individualPlanSubject, {superiorId: null, unitId: {$in: governed}})
   if (officialId === null) return
@@ -98,4 +100,9 @@ export const individualPlans = entity('individualPlan', {
   page: {label: 'individualPlan.one', messages: 'individualPlan', href: individualPlanPath, abilities},
 })
 
-export const planActivities = withEvents('planActivity', {subject: individualPlanSubject, of: 'planId', event, known: ['need']})
+export const planActivities = withEvents('planActivity', {
+  subject: individualPlanSubject,
+  of: 'planId',
+  event,
+  known: ['need'],
+})

@@ -1,7 +1,7 @@
 import {insertOrRefuse, type Tx} from '#core'
 import {conflict} from '#lib'
 import {field, type Input} from '#web'
-import {readDevelopmentPlanApprovals, type DevelopmentYearKey, findDevelopmentYear} from './year.store.ts'
+import {type DevelopmentYearKey, findDevelopmentYear, readDevelopmentPlanApprovals} from './year.store.ts'
 import {assertDevelopmentYearOpen, developmentYearSubject, developmentYears} from './year.ts'
 
 export const developmentYearFields = {
@@ -12,7 +12,12 @@ export const developmentYearFields = {
 }
 
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, conflict */
-export async function saveDevelopmentYear(tx: Tx, year: DevelopmentYearKey, input: Input<typeof developmentYearFields>, version: number): Promise<void> {
+export async function saveDevelopmentYear(
+  tx: Tx,
+  year: DevelopmentYearKey,
+  input: Input<typeof developmentYearFields>,
+  version: number,
+): Promise<void> {
   tx.require('edit', developmentYearSubject, year)
   await assertDevelopmentYearOpen(tx.db, year)
   if ((await readDevelopmentPlanApprovals(tx.db, year)).open) throw conflict('development.problem.proposed')

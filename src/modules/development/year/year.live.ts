@@ -3,13 +3,18 @@
 
 import type {Reader, Translate} from '#core'
 import {listRequestDifferences} from '#services/approvals'
-import type {LivePageBlock, LivePage} from '#services/live-pages'
+import type {LivePage, LivePageBlock} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Day, formatBaht} from '#thai'
 import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
 import {developmentPlanType} from '../document/document.ts'
 import {formatTrainingPeriod} from '../requested-year.ts'
-import {type DevelopmentFigures, loadDevelopmentFigures, countDevelopmentNeeds, type DevelopmentYearKey} from './year.store.ts'
+import {
+  countDevelopmentNeeds,
+  type DevelopmentFigures,
+  type DevelopmentYearKey,
+  loadDevelopmentFigures,
+} from './year.store.ts'
 import {reportingDay} from './year.ts'
 
 /** Formats a percentage, truncated to two decimals, so that a value just below the target is not rounded up to it. */
@@ -18,7 +23,10 @@ const formatTruncatedPercent = (part: number, whole: number): string =>
 
 export function describeBudgetShare({plan, measures}: DevelopmentFigures, t: Translate): string | null {
   if (!plan?.staffBudget) return null
-  return t('development.measure.budget', {share: formatTruncatedPercent(plan.budget, plan.staffBudget), percent: measures.percent})
+  return t('development.measure.budget', {
+    share: formatTruncatedPercent(plan.budget, plan.staffBudget),
+    percent: measures.percent,
+  })
 }
 
 const translateCourseHeadings = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
@@ -26,8 +34,12 @@ const translateCourseHeadings = (t: Translate, ...names: string[]) => names.map(
 export const developmentPlanLivePage: LivePage = async ({deps, db, provinceId: unitId, fiscalYear, on, t}) => {
   const sections = await readPlanSections(db, {unitId, fiscalYear}, on, t)
   if (!sections) return null
-  const [signed] = (await readDevelopmentApprovals(db, await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear})))
-    .approved
+  const [signed] = (
+    await readDevelopmentApprovals(
+      db,
+      await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}),
+    )
+  ).approved
   const hasChanged = signed && (await listRequestDifferences(deps, db, signed)).length > 0
   const notice = hasChanged ? [{text: t('development.paper.unapproved', {day: signed.closedOn ?? ''})}] : []
   return [...notice, ...Object.values<LivePageBlock[]>(sections).flat()]
@@ -55,7 +67,13 @@ export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on:
   }
   const rows = figures.courses
     .filter(({state}) => state !== 'cancelled')
-    .map((it) => [it.title, it.audience ?? '-', formatTrainingPeriod(it, 'th'), String(it.places), formatBaht(it.budget)])
+    .map((it) => [
+      it.title,
+      it.audience ?? '-',
+      formatTrainingPeriod(it, 'th'),
+      String(it.places),
+      formatBaht(it.budget),
+    ])
   const head = translateCourseHeadings(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
   const budget = [
     t('development.paper.budget', {budget: plan.budget}),

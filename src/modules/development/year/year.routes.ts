@@ -1,11 +1,11 @@
 import {can, type Deps, type Translate, translator} from '#core'
-import {findDutyYear, dutyPath} from '#modules/duties'
+import {dutyPath, findDutyYear} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {blocksModel, withRecordCoverage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {formatBaht} from '#thai'
-import {type Ctx, loadEarlierWorkCard, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, loadEarlierWorkCard, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {listEarlierOpenCourses} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
@@ -13,13 +13,27 @@ import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {developmentPlanType} from '../document/document.ts'
 import {canListIndividualPlans} from '../plan/plan.ts'
 import {developmentRecordSource} from '../records-begin.store.ts'
-import {formatTrainingPeriod, requireDevelopmentYear, developmentYearCrumbs, developmentYearTabs} from '../requested-year.ts'
-import {saveDevelopmentYear, developmentYearFields} from './year.actions.ts'
+import {
+  developmentYearCrumbs,
+  developmentYearTabs,
+  formatTrainingPeriod,
+  requireDevelopmentYear,
+} from '../requested-year.ts'
+import {developmentYearFields, saveDevelopmentYear} from './year.actions.ts'
 import {describeBudgetShare, developmentPlanLivePage, developmentReportLivePage} from './year.live.ts'
-import {type DevelopmentFigures, loadDevelopmentFigures, countDevelopmentNeeds, type DevelopmentYearKey, findDevelopmentYear} from './year.store.ts'
-import {developmentPath, reportingDay, developmentYearPath, developmentYearSubject} from './year.ts'
+import {
+  countDevelopmentNeeds,
+  type DevelopmentFigures,
+  type DevelopmentYearKey,
+  findDevelopmentYear,
+  loadDevelopmentFigures,
+} from './year.store.ts'
+import {developmentPath, developmentYearPath, developmentYearSubject, reportingDay} from './year.ts'
 
-const documents = {plan: developmentPlanLivePage, report: withRecordCoverage(developmentRecordSource, developmentReportLivePage)}
+const documents = {
+  plan: developmentPlanLivePage,
+  report: withRecordCoverage(developmentRecordSource, developmentReportLivePage),
+}
 /** Limits the needs shown, because free-text needs are numerous and most occur in only one appraisal. */
 const maxNeeds = 40
 
@@ -115,7 +129,12 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     add: may ? add : null,
     edit: may ? developmentYearPath(fiscalYear, '/edit') : null,
     plans: canListIndividualPlans(caller.ability) ? developmentYearPath(fiscalYear, '/plans') : null,
-    approval: await buildDevelopmentDocumentLink(db, caller.ability, {unitId, matter: developmentPlanType, year: fiscalYear}, t),
+    approval: await buildDevelopmentDocumentLink(
+      db,
+      caller.ability,
+      {unitId, matter: developmentPlanType, year: fiscalYear},
+      t,
+    ),
     more: [
       ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),

@@ -1,10 +1,15 @@
 // A year's development statistics: needs, courses, individual plans and the training hours in personnel files.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, subqueryHasId, type Reader} from '#core'
+import {type Ability, cached, type Reader, subqueryHasId} from '#core'
 import {pluckIds, readJson, sumCounts} from '#lib'
 import type {Completion} from '#modules/duties'
-import {selectCompetencyGaps, hasDestroyedRound, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
+import {
+  hasDestroyedRound,
+  selectCompetencyGaps,
+  selectReleasedAppraisals,
+  selectStatedDevelopmentNeeds,
+} from '#modules/performance'
 import {leftService, listUnitStaffOnDate} from '#modules/personnel'
 import {countDeletedInYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
@@ -20,7 +25,10 @@ const selectProvinceUnitIds = (db: Reader, {unitId}: Pick<DevelopmentYearKey, 'u
   db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
 
 const selectCurrentStaff = (db: Reader, year: DevelopmentYearKey) =>
-  db.selectFrom('official').where('official.unitId', 'in', selectProvinceUnitIds(db, year)).where('status', '!=', leftService)
+  db
+    .selectFrom('official')
+    .where('official.unitId', 'in', selectProvinceUnitIds(db, year))
+    .where('status', '!=', leftService)
 
 /** Returns the IDs of the officials who served in a province on a date, regardless of later arrivals and departures. */
 export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day: Day) => {
@@ -29,7 +37,10 @@ export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day:
 })
 
 export const readDevelopmentPlanApprovals = async (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
-  readDevelopmentApprovals(db, await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}))
+  readDevelopmentApprovals(
+    db,
+    await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}),
+  )
 
 export const findDevelopmentYear = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
   db
@@ -64,50 +75,56 @@ export const findPlanCompletionDate: Completion['dayOf'] = async (db, year, earl
  * previous year has no appraisals. People who left before the year began are excluded, but later departures are not.
  * Nothing is counted once an appraisal round of the source year has been destroyed.
  */
-export const countDevelopmentNeeds = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: DevelopmentYearKey, today: Day) =>
-  cachedNeeds(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
+export const countDevelopmentNeeds = (
+  db: Reader,
+  ability: Ability | null,
+  {unitId, fiscalYear}: DevelopmentYearKey,
+  today: Day,
+) => cachedNeeds(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
 
-const cachedNeeds = cached(async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
-  const year = {unitId, fiscalYear}
-  const appraisalsIn = (fiscalYear: number) =>
-    selectReleasedAppraisals(db, ability)
-      .where('appraisalRound.fiscalYear', '=', fiscalYear)
-      .where('appraisalRound.unitId', 'in', selectProvinceUnitIds(db, year))
-  const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
-    .select('appraisal.id')
-    .limit(1)
-    .executeTakeFirst()
-  const from = year.fiscalYear - (hasEarlier || (await hasDestroyedRound(db, year.fiscalYear - 1)) ? 1 : 0)
-  const forms = appraisalsIn(from).where(({not, exists, selectFrom}) =>
-    not(
-      exists(
-        selectFrom('appraisal as next')
-          .innerJoin('appraisalRound as nextRound', 'nextRound.id', 'next.roundId')
-          .select('next.id')
-          .whereRef('next.officialId', '=', 'appraisal.officialId')
-          .whereRef('nextRound.endsOn', '>', 'appraisalRound.endsOn')
-          .where('nextRound.fiscalYear', '=', from)
-          .where('next.state', 'in', ['told', 'acknowledged']),
+const cachedNeeds = cached(
+  async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
+    const year = {unitId, fiscalYear}
+    const appraisalsIn = (fiscalYear: number) =>
+      selectReleasedAppraisals(db, ability)
+        .where('appraisalRound.fiscalYear', '=', fiscalYear)
+        .where('appraisalRound.unitId', 'in', selectProvinceUnitIds(db, year))
+    const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
+      .select('appraisal.id')
+      .limit(1)
+      .executeTakeFirst()
+    const from = year.fiscalYear - (hasEarlier || (await hasDestroyedRound(db, year.fiscalYear - 1)) ? 1 : 0)
+    const forms = appraisalsIn(from).where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('appraisal as next')
+            .innerJoin('appraisalRound as nextRound', 'nextRound.id', 'next.roundId')
+            .select('next.id')
+            .whereRef('next.officialId', '=', 'appraisal.officialId')
+            .whereRef('nextRound.endsOn', '>', 'appraisalRound.endsOn')
+            .where('nextRound.fiscalYear', '=', from)
+            .where('next.state', 'in', ['told', 'acknowledged']),
+        ),
       ),
-    ),
-  )
-  const least = await readSetting(db, 'development.gapBelow', today)
-  if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
-  const [all, gaps, wishes] = await Promise.all([
-    forms.select('appraisal.officialId').execute(),
-    selectCompetencyGaps(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
-    selectStatedDevelopmentNeeds(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
-  ])
-  const staff = from < fiscalYear ? await loadStaffIdsOnDate(db, unitId, fiscalYearStart(fiscalYear)) : null
-  const hasServed = ({officialId}: {officialId: string}) => staff?.has(officialId) ?? true
-  return {
-    from,
-    least,
-    appraised: all.filter(hasServed).length,
-    gaps: countPeopleByNeed(gaps.filter(hasServed)),
-    all: countPeopleByNeed([...gaps, ...wishes].filter(hasServed)),
-  }
-})
+    )
+    const least = await readSetting(db, 'development.gapBelow', today)
+    if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
+    const [all, gaps, wishes] = await Promise.all([
+      forms.select('appraisal.officialId').execute(),
+      selectCompetencyGaps(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
+      selectStatedDevelopmentNeeds(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
+    ])
+    const staff = from < fiscalYear ? await loadStaffIdsOnDate(db, unitId, fiscalYearStart(fiscalYear)) : null
+    const hasServed = ({officialId}: {officialId: string}) => staff?.has(officialId) ?? true
+    return {
+      from,
+      least,
+      appraised: all.filter(hasServed).length,
+      gaps: countPeopleByNeed(gaps.filter(hasServed)),
+      all: countPeopleByNeed([...gaps, ...wishes].filter(hasServed)),
+    }
+  },
+)
 
 const countPeopleByNeed = (rows: {need: string; officialId: string}[]) =>
   [...Map.groupBy(rows, ({need}) => need)]
@@ -139,7 +156,9 @@ async function listCoursesWithCounts(db: Reader, {unitId, fiscalYear}: Developme
  */
 export async function sumDevelopmentHours(db: Reader, fiscalYear: number, people: string[] | Expression<unknown>) {
   const isAmong = (column: string) =>
-    Array.isArray(people) ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})` : subqueryHasId(people, sql.ref(column))
+    Array.isArray(people)
+      ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})`
+      : subqueryHasId(people, sql.ref(column))
   const [trainings, activities] = await Promise.all([
     db
       .selectFrom('officialEntry')
@@ -191,7 +210,9 @@ const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number,
     const all = await sumDevelopmentHours(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
     return {hours: new Map([...all].filter(([id]) => served.has(id))), people: {count: served.size}}
   }
-  const staff = selectCurrentStaff(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
+  const staff = selectCurrentStaff(db, year).where((is) =>
+    is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]),
+  )
   const [hours, people] = await Promise.all([
     sumDevelopmentHours(db, year.fiscalYear, staff.select('official.id')),
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
@@ -200,7 +221,8 @@ const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number,
 })
 
 /** Loads all statistics for a year's development page and printed documents. */
-export const loadDevelopmentFigures = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey, today: Day) => cachedFigures(db, unitId, fiscalYear, today)
+export const loadDevelopmentFigures = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey, today: Day) =>
+  cachedFigures(db, unitId, fiscalYear, today)
 
 const cachedFigures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
   const year = {unitId, fiscalYear}

@@ -1,6 +1,6 @@
 // The province's plan for the development of its people in one fiscal year.
 
-import {entity, buildNameLookup, type Reader, translator} from '#core'
+import {buildNameLookup, entity, type Reader, translator} from '#core'
 import {conflict} from '#lib'
 import {findDutyYear, provinceStaffRoles} from '#modules/duties'
 import {type Day, fiscalYearEnd} from '#thai'
@@ -31,7 +31,8 @@ declare module '#core' {
 export const developmentEditorRoles = ['hr-head', 'hr-officer'] as const
 export const developmentYearSubject = 'DevelopmentYear'
 export const developmentPath = '/duties/development'
-export const developmentYearPath = (fiscalYear: number, page = ''): string => `${developmentPath}${page}?year=${fiscalYear}`
+export const developmentYearPath = (fiscalYear: number, page = ''): string =>
+  `${developmentPath}${page}?year=${fiscalYear}`
 
 /** Returns the day whose staff, names and settings apply to a year: today, or the last day of a year that is over. */
 export const reportingDay = (fiscalYear: number, today: Day): Day =>
@@ -61,6 +62,9 @@ export const isDevelopmentYearClosed = async (db: Reader, unitId: string, fiscal
  * Asserts that the development duty of this fiscal year has not been closed.
  * @throws Refusal conflict
  */
-export async function assertDevelopmentYearOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
+export async function assertDevelopmentYearOpen(
+  db: Reader,
+  {unitId, fiscalYear}: {unitId: string; fiscalYear: number},
+) {
   if (await isDevelopmentYearClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
 }

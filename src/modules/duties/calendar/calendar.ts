@@ -32,6 +32,10 @@ export function buildOfficeCalendarMonths(fiscalYear: number, today: Day, lang: 
 
 export async function calendarPanel({clock}: Deps, _caller: unknown, lang: Lang): Promise<Panel[]> {
   const fiscalYear = fiscalYearOf(clock.today())
-  const model = {year: fiscalYear, months: buildOfficeCalendarMonths(fiscalYear, clock.today(), lang), href: dutyCalendarPath}
+  const model = {
+    year: fiscalYear,
+    months: buildOfficeCalendarMonths(fiscalYear, clock.today(), lang),
+    href: dutyCalendarPath,
+  }
   return [{view: 'duties/first-page', model}]
 }

@@ -6,7 +6,7 @@ import {deleteResultsOfRecords, dutyPeriodId} from '#modules/compliance'
 import {type Disposable, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {duties, findDutyYear, listDutyEvidence, listDutyItems} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject, dutyEvidenceSubject, dutyItemSubject} from '../duty.ts'
+import {type DutyKind, type DutyTable, dutyEvidenceSubject, dutyItemSubject, dutySubject} from '../duty.ts'
 import {yearlyDutyRuleSubjects} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
 import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
@@ -25,9 +25,13 @@ export const dutyYearTables = [
 ] as const
 
 /** The live pages that are generated from each type of duty's records. */
-const livePagesByKind: Partial<Record<DutyKind, string[]>> = {ethics: ['ethics-code', 'ethics-report'], pmqa: ['pmqa-score']}
+const livePagesByKind: Partial<Record<DutyKind, string[]>> = {
+  ethics: ['ethics-code', 'ethics-report'],
+  pmqa: ['pmqa-score'],
+}
 
-const selectUndestroyedDuties = (db: Reader, ability: Ability) => duties.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedDuties = (db: Reader, ability: Ability) =>
+  duties.all(db, ability).where('destroyedOn', 'is', null)
 
 /** Formats a duty year's reference without spaces, as it is entered in a legal hold. */
 const formatDutyReference = ({kind, fiscalYear}: DutyTable): string =>
@@ -136,7 +140,13 @@ export const disposableDutyYears: Disposable = {
 }
 
 /** The tables that hold users' work. A year with rows in any of them cannot be removed as opened by mistake. */
-const userWorkTables = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity', 'ethicsPlannedActivity'] as const
+const userWorkTables = [
+  'dutyEvidence',
+  'disclosure',
+  'disclosureScore',
+  'ethicsActivity',
+  'ethicsPlannedActivity',
+] as const
 /** The tables that opening a year can fill automatically, from its checklist or from the previous year. */
 const prefilledTables = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
 

@@ -5,8 +5,13 @@ import {forbidden, orNotFound} from '#lib'
 import {showDeletedRecord} from '#services/disposal'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {findDutyProvinceId} from '../duty.store.ts'
-import {ethicsAdviceWithdrawal, answerEthicsQuestion, askEthicsQuestion, canWithdrawEthicsAdvice} from './ethics.actions.ts'
-import {listPublishedAdvice, provinceOfOfficial, ethicsQuestions} from './ethics.store.ts'
+import {
+  answerEthicsQuestion,
+  askEthicsQuestion,
+  canWithdrawEthicsAdvice,
+  ethicsAdviceWithdrawal,
+} from './ethics.actions.ts'
+import {ethicsQuestions, listPublishedAdvice, provinceOfOfficial} from './ethics.store.ts'
 import {ethicsPath, ethicsQuestionPath, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
 
 const maxTextLength = 4000
@@ -61,7 +66,11 @@ export function ethicsAdviceRoutes(router: Routes, deps: Deps): void {
 
 async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await ethicsQuestions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) return showDeletedRecord(ctx, deps, ethicsQuestionSubject, {label: translatorFor(ctx)('advice.one'), href: ethicsPath})
+  if (!row)
+    return showDeletedRecord(ctx, deps, ethicsQuestionSubject, {
+      label: translatorFor(ctx)('advice.one'),
+      href: ethicsPath,
+    })
   ctx.status = 303
   ctx.redirect(`${ethicsPath}#q-${row.id}`)
 }

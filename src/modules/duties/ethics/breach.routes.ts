@@ -7,9 +7,15 @@ import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {recordMeasureSignature, conductMeasureAuthority} from './ethics.actions.ts'
+import {conductMeasureAuthority, recordMeasureSignature} from './ethics.actions.ts'
 import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
-import {conductBreachesPath, conductBreachPath, conductBreachSubject, conductMeasures, ethicsStandardsInForce} from './ethics.ts'
+import {
+  conductBreachesPath,
+  conductBreachPath,
+  conductBreachSubject,
+  conductMeasures,
+  ethicsStandardsInForce,
+} from './ethics.ts'
 
 const standardField = (standards: string[]) =>
   field.custom({kind: 'radios', options: plainOptions(standards)}, choice(standards))
@@ -72,7 +78,9 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
       adapt: ({row, standards}) => ({standard: standardField(standards), ...(!row && {reason: null})}),
       async widgets({of, name}, _, {state}) {
         const typing = {...deps, actor: state.caller.actor}
-        return {orderedBy: await signerWidget(typing, conductMeasureAuthority(typing, {...of, name}), state.body.orderedOn)}
+        return {
+          orderedBy: await signerWidget(typing, conductMeasureAuthority(typing, {...of, name}), state.body.orderedOn),
+        }
       },
       values: ({row}) => row ?? {},
       async run(tx, {row, of, name}, {reason, ...input}, {version}) {
@@ -81,7 +89,11 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
           await recordMeasureSignature(tx, deps, {...of, name}, {...input, id})
         if (!row) return id
         const locked = await conductBreaches.lockForUpdate(tx, row.id, 'edit', version)
-        return conductBreaches.change(tx, locked, {...input, reason, retractedOn: reason && (locked.retractedOn ?? tx.today)})
+        return conductBreaches.change(tx, locked, {
+          ...input,
+          reason,
+          retractedOn: reason && (locked.retractedOn ?? tx.today),
+        })
       },
       redirect: () => conductBreachesPath,
       flash: 'dutyItem.said',

@@ -4,7 +4,7 @@ import {bangkokDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import type {Completion} from '../item/completion.ts'
-import {listEthicsActivities, findEthicsYear} from './ethics.store.ts'
+import {findEthicsYear, listEthicsActivities} from './ethics.store.ts'
 
 const findEthicsDutyId = async (db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) =>
   (await findDutyYear(db, unitId, 'ethics', fiscalYear))?.id ?? ''

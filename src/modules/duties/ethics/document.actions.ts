@@ -3,12 +3,12 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  type paperApprovalFields,
-  createApprovalAuthority,
-  correctEarlierApproval,
-  findOpenDecision,
-  submitForApproval,
   type ApprovalRouting,
+  correctEarlierApproval,
+  createApprovalAuthority,
+  findOpenDecision,
+  type paperApprovalFields,
+  submitForApproval,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
@@ -20,7 +20,7 @@ import {requireOpenDuty} from '../item/item.actions.ts'
 import {restoreSignedEthicsEdition} from './document.paper.ts'
 import {assertEthicsDraft, readEthicsDocumentState} from './document-state.ts'
 import {lockEthicsYear} from './ethics.actions.ts'
-import {findEthicsYear, ethicsYears, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
+import {ethicsYears, findEthicsYear, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
 import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
 import {restoreSignedEthicsPlan} from './plan.actions.ts'
 
@@ -50,7 +50,13 @@ type Proposal = ApprovalRouting & {earlier?: Input<typeof paperApprovalFields>}
  * @returns the approval request's ID
  * @throws Refusal
  */
-export async function proposeEthicsDocument(tx: Tx, deps: Deps, dutyId: string, kind: EthicsDocumentKind, input: Proposal) {
+export async function proposeEthicsDocument(
+  tx: Tx,
+  deps: Deps,
+  dutyId: string,
+  kind: EthicsDocumentKind,
+  input: Proposal,
+) {
   const {matter, act} = ethicsDocuments[kind]
   const duty = await lockEthicsYear(tx, dutyId)
   await assertEthicsDraft(tx.db, dutyId, kind)
@@ -65,9 +71,15 @@ export async function proposeEthicsDocument(tx: Tx, deps: Deps, dutyId: string, 
 }
 
 /** Begins the draft of an amendment. The signed edition stands until the amendment is approved. */
-export async function amendEthicsDocument(tx: Tx, dutyId: string, kind: EthicsDocumentKind, reason: string): Promise<void> {
+export async function amendEthicsDocument(
+  tx: Tx,
+  dutyId: string,
+  kind: EthicsDocumentKind,
+  reason: string,
+): Promise<void> {
   await lockEthicsYear(tx, dutyId)
-  if ((await readEthicsDocumentState(tx.db, dutyId, kind)).state !== 'approved') throw conflict('ethics.problem.notApproved')
+  if ((await readEthicsDocumentState(tx.db, dutyId, kind)).state !== 'approved')
+    throw conflict('ethics.problem.notApproved')
   await setEthicsApproval(tx, dutyId, kind, null, reason)
 }
 

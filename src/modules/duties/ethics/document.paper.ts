@@ -3,18 +3,18 @@ import {type Deps, type Reader, type Tx, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type ApprovalKind,
-  parseDecisionContent,
-  type DocumentBlock,
   buildApprovalRequest,
+  type DocumentBlock,
   findOfficeHolderName,
-  markAmendment,
-  formatSignerNameLine,
-  parseFrozenNames,
-  loadOfficeNames,
   formatOfficePosition,
-  toDocumentView,
+  formatSignerNameLine,
   listDecisionSteps,
+  loadOfficeNames,
+  markAmendment,
+  parseDecisionContent,
+  parseFrozenNames,
   toDocumentBlocks,
+  toDocumentView,
 } from '#services/approvals'
 import {
   archiveIssuedDocument,
@@ -92,7 +92,9 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
     const current = await readEthicsDocumentState(db, id, kind)
     const {state, request} = issuedOn && current.signed ? {state: 'approved', request: current.signed} : current
     const amendment = request ? parseFrozenNames(request)?.amendment : String(current.approvals.length)
-    const body = request ? parseDecisionContent(request) : (await buildApprovalRequest(db, ethicsApprovals[kind], id))?.document
+    const body = request
+      ? parseDecisionContent(request)
+      : (await buildApprovalRequest(db, ethicsApprovals[kind], id))?.document
     if (!body) return null
     const signed =
       request && state === 'approved'
@@ -119,7 +121,12 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
 export const ethicsTemplates = {plan: defineTemplate('plan'), report: defineTemplate('report')}
 
 /** Makes the signed text the latest edition again, after an amendment that was archived has lost its approval. */
-export async function restoreSignedEthicsEdition(tx: Tx, deps: Deps, id: string, kind: EthicsDocumentKind): Promise<void> {
+export async function restoreSignedEthicsEdition(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  kind: EthicsDocumentKind,
+): Promise<void> {
   const on = (await readEthicsDocumentState(tx.db, id, kind)).signed?.closedOn
   const template = ethicsTemplates[kind]
   if (on) await archiveIssuedDocument(tx, deps, {...template, draw: () => template.draw(deps, tx.db, id, on)}, id, {on})

@@ -1,12 +1,17 @@
 // The print pages of the ethics plan and the yearly report, and the forms of their approval.
 import type {Deps, Translate} from '#core'
-import {paperApprovalFields, listRequestDifferences, buildProposalForm, requestDocumentName} from '#services/approvals'
+import {buildProposalForm, listRequestDifferences, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {dutyForms, dutyReasonFields} from '../forms.ts'
-import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
-import {abandonEthicsAmendment, amendEthicsDocument, findProposalObstacle, proposeEthicsDocument} from './document.actions.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
+import {
+  abandonEthicsAmendment,
+  amendEthicsDocument,
+  findProposalObstacle,
+  proposeEthicsDocument,
+} from './document.actions.ts'
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {findEthicsYear, readReopeningReason} from './ethics.store.ts'

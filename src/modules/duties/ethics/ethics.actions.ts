@@ -1,19 +1,26 @@
 import {assertUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {officialPath, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {loadOfficialPositionsOnDate, officialPath} from '#modules/personnel'
 import {loadUnitHeadAuthority} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {noteSignature, type SigningPolicy, type RecordingContext, buildRecordingContext, withdrawSignatures} from '#services/from-paper'
+import {
+  buildRecordingContext,
+  noteSignature,
+  type RecordingContext,
+  type SigningPolicy,
+  withdrawSignatures,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
 import {requireOpenDuty} from '../item/item.actions.ts'
 import {ethicsTemplates} from './document.paper.ts'
 import {readEthicsDocumentState} from './document-state.ts'
-import {ethicsActivities, findEthicsYear, ethicsYears, ethicsQuestions, readPlannedActivities} from './ethics.store.ts'
+import {ethicsActivities, ethicsQuestions, ethicsYears, findEthicsYear, readPlannedActivities} from './ethics.store.ts'
 import {ethicsActivityKinds, ethicsQuestionSubject} from './ethics.ts'
 
-export const lockEthicsYear = async (tx: Tx, id: string) => requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
+export const lockEthicsYear = async (tx: Tx, id: string) =>
+  requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
 
 export const ethicsResponsibleFields = {
   responsible: field.text(240),
@@ -59,11 +66,22 @@ async function namePlannedActivity(tx: Tx, dutyId: string, plannedId: string | n
 
 export async function addEthicsActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
-  await ethicsActivities.add(tx, {...input, dutyId, unitId}, 'held', await namePlannedActivity(tx, dutyId, input.plannedId))
+  await ethicsActivities.add(
+    tx,
+    {...input, dutyId, unitId},
+    'held',
+    await namePlannedActivity(tx, dutyId, input.plannedId),
+  )
 }
 
 /** Corrects a recorded ethics activity, or removes it if `input` is null. */
-export async function changeEthicsActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
+export async function changeEthicsActivity(
+  tx: Tx,
+  dutyId: string,
+  id: string,
+  version: number,
+  input: Activity | null,
+) {
   await lockEthicsYear(tx, dutyId)
   const row = await ethicsActivities.locked(tx, id, version, {dutyId})
   if (!input) return ethicsActivities.remove(tx, row, 'struck')
@@ -84,13 +102,19 @@ export async function recordEthicsReportSent(tx: Tx, deps: Deps, dutyId: string,
   if (day && input.sentOn < day) throw invalidField('sentOn', 'ethics.problem.beforeApproval', {day})
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  if (state === 'draft' && !day) await archiveIssuedDocument(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
+  if (state === 'draft' && !day)
+    await archiveIssuedDocument(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
 }
 
 export const askEthicsQuestion = (tx: Tx, unitId: string, question: string): Promise<string> =>
   ethicsQuestions.add(tx, null, {unitId, question, accountId: tx.actor.accountId ?? '', askedOn: tx.today}, 'asked')
 
-export async function answerEthicsQuestion(tx: Tx, id: string, version: number, input: {answer: string; forAll: string | null}) {
+export async function answerEthicsQuestion(
+  tx: Tx,
+  id: string,
+  version: number,
+  input: {answer: string; forAll: string | null},
+) {
   const row = await ethicsQuestions.lockForUpdate(tx, id, 'answer', version)
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
   await ethicsQuestions.change(tx, row, {...input, ...by}, 'answered')
@@ -108,7 +132,10 @@ export async function withdrawEthicsReportSending(tx: Tx, dutyId: string, reason
  * Whether the user may withdraw an ethics question or its answer. Advisers may withdraw an answer, and the asker may
  * withdraw an unanswered question.
  */
-export const canWithdrawEthicsAdvice = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
+export const canWithdrawEthicsAdvice = (
+  {ability, actor}: Pick<Tx, 'ability' | 'actor'>,
+  row: RowOf<'ethicsQuestion'>,
+): boolean =>
   row.answer === null
     ? !row.withdrawnOn && row.accountId === actor.accountId
     : can(ability, 'answer', ethicsQuestionSubject, row)
@@ -122,7 +149,6 @@ export const ethicsAdviceWithdrawal = ethicsQuestions.withdrawal({
     await ethicsQuestions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
   },
 })
-
 
 const measureOrderAct = 'misconduct-ordered'
 
@@ -140,7 +166,9 @@ export const conductMeasureAuthority = (typing: RecordingContext, {unitId, ...of
   about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
     const [post] = await loadOfficialPositionsOnDate(typing.db, [official.officialId], day)
-    return (await loadUnitHeadAuthority(typing, post?.agencyId ?? unitId, measureOrderAct, ['governor', 'deputy-governor'])).holders(day)
+    return (
+      await loadUnitHeadAuthority(typing, post?.agencyId ?? unitId, measureOrderAct, ['governor', 'deputy-governor'])
+    ).holders(day)
   },
 })
 

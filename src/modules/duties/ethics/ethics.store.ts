@@ -13,7 +13,14 @@ import {readJson} from '#lib'
 import {listEarliestDates, type RecordSource} from '#services/settings'
 import {type Day, fullName} from '#thai'
 import {dutySubject, editorRolesByDutyKind} from '../duty.ts'
-import {conductBreachPath, conductBreachSubject, type EthicsDocumentKind, ethicsDocuments, ethicsQuestionPath, ethicsQuestionSubject} from './ethics.ts'
+import {
+  conductBreachPath,
+  conductBreachSubject,
+  type EthicsDocumentKind,
+  ethicsDocuments,
+  ethicsQuestionPath,
+  ethicsQuestionSubject,
+} from './ethics.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -23,7 +30,10 @@ declare module '#core' {
 }
 
 const yearEventOptions = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
-export const ethicsYears = withEvents('ethicsYear', {...yearEventOptions, unlogged: ['planRequestId', 'reportRequestId']})
+export const ethicsYears = withEvents('ethicsYear', {
+  ...yearEventOptions,
+  unlogged: ['planRequestId', 'reportRequestId'],
+})
 export const plannedEthicsActivities = withEvents('ethicsPlannedActivity', {
   ...yearEventOptions,
   as: {kind: 'activityKind', title: 'activity'},
@@ -101,12 +111,18 @@ export async function setEthicsApproval(
 }
 
 /** Returns the reason with which a document was last reopened. Only the audit trail has that reason. */
-export async function readReopeningReason(db: Reader, dutyId: string, kind: EthicsDocumentKind): Promise<string | undefined> {
+export async function readReopeningReason(
+  db: Reader,
+  dutyId: string,
+  kind: EthicsDocumentKind,
+): Promise<string | undefined> {
   const latest = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('body')
-    .where((where) => where.and({subject: dutySubject, subjectId: dutyId, type: `${yearEventOptions.event}.${kind}-reopened`}))
+    .where((where) =>
+      where.and({subject: dutySubject, subjectId: dutyId, type: `${yearEventOptions.event}.${kind}-reopened`}),
+    )
     .orderBy('event.id', 'desc')
     .limit(1)
     .executeTakeFirst()
@@ -199,7 +215,10 @@ export const ethicsRecordSource: RecordSource = {
   setting: 'records.ethics',
   async firstDays(db) {
     const [firstUse] = await listEarliestDates(db.selectFrom('ethicsYear'), 'recordedAt')
-    const breaches = await listEarliestDates(db.selectFrom('ethicsBreach').where('retractedOn', 'is', null), 'orderedOn')
+    const breaches = await listEarliestDates(
+      db.selectFrom('ethicsBreach').where('retractedOn', 'is', null),
+      'orderedOn',
+    )
     // Dates after the first use are omitted, so that a long gap without breaches does not make the first use look like
     // a backdated entry.
     return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches

@@ -32,7 +32,8 @@ export const ethicsDocuments = {
 /** The measures for a breach of conduct. The Civil Service Act allows no others, and no fines (EC-05). */
 export const conductMeasures = ['warning', 'weighed', 'development'] as const
 
-export const ethicsStandardsInForce = (day: Day) => editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
+export const ethicsStandardsInForce = (day: Day) =>
+  editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
 type Edition = (typeof editions)[number]
 
 declare module '#core' {

@@ -1,13 +1,20 @@
 // The hooks that add ethics content and checks to a duty year.
 import {canSome, type Reader} from '#core'
-import {decisionPath, findVisibleDecision, findOpenDecision} from '#services/approvals'
+import {decisionPath, findOpenDecision, findVisibleDecision} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {fiscalYearEnd} from '#thai'
 import {type DutyTable, dutySubject} from '../duty.ts'
-import type {DutyKindHooks, DutyPageContext} from '../work-of-kind.ts'
+import type {DutyKindHooks, DutyPageContext} from '../kind-hooks.ts'
 import {readEthicsDocumentState} from './document-state.ts'
-import {listEthicsActivities, findEthicsYear, ethicsYears} from './ethics.store.ts'
-import {conductBreachesPath, conductBreachSubject, type EthicsDocumentKind, ethicsDocuments, ethicsPath, ethicsYearPath} from './ethics.ts'
+import {ethicsYears, findEthicsYear, listEthicsActivities} from './ethics.store.ts'
+import {
+  conductBreachesPath,
+  conductBreachSubject,
+  type EthicsDocumentKind,
+  ethicsDocuments,
+  ethicsPath,
+  ethicsYearPath,
+} from './ethics.ts'
 import {describeActivityOutcome, readEthicsPlanProgress} from './plan.ts'
 
 /**

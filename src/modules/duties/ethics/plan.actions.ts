@@ -6,7 +6,7 @@ import {field, type Input} from '#web'
 import {assertEthicsDraft} from './document-state.ts'
 import {ethicsActivityFields, lockEthicsYear} from './ethics.actions.ts'
 import {ethicsActivities, listEthicsActivities, plannedEthicsActivities, readPlannedActivities} from './ethics.store.ts'
-import {serialiseEthicsPlan, readSignedEthicsPlan} from './plan.ts'
+import {readSignedEthicsPlan, serialiseEthicsPlan} from './plan.ts'
 
 export const plannedEthicsActivityFields = {
   kind: ethicsActivityFields.kind,

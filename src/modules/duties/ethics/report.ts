@@ -1,12 +1,18 @@
 // Two live pages on the office's ethics work: the code of conduct, and a summary that also serves as the yearly report.
 import {countDeletedInYear} from '#services/disposal'
-import type {LivePageBlock, LivePage} from '#services/live-pages'
+import type {LivePage, LivePageBlock} from '#services/live-pages'
 import {findUnrecordedPeriod} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
-import {listEthicsActivities, listPublishedAdvice, listEthicsCasesInPeriod, ethicsRecordSource, findEthicsYear} from './ethics.store.ts'
+import {
+  ethicsRecordSource,
+  findEthicsYear,
+  listEthicsActivities,
+  listEthicsCasesInPeriod,
+  listPublishedAdvice,
+} from './ethics.store.ts'
 import {conductMeasures, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
-import {buildPlanProgressSection, buildEthicsPlanTable, readSignedEthicsPlan} from './plan.ts'
+import {buildEthicsPlanTable, buildPlanProgressSection, readSignedEthicsPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
 

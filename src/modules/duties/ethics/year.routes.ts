@@ -3,23 +3,28 @@ import {notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, correctionReason, field, parseQueryParams, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
-import {validateDatesNotInFuture, dutyForms} from '../forms.ts'
+import {dutyForms, validateDatesNotInFuture} from '../forms.ts'
 import {resolveFiscalDate} from '../list/list.ts'
-import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {ethicsDocumentRoutes} from './document.routes.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {
-  ethicsActivityFields,
   addEthicsActivity,
   changeEthicsActivity,
-  setEthicsResponsible,
+  ethicsActivityFields,
   ethicsResponsibleFields,
   recordEthicsReportSent,
+  setEthicsResponsible,
   withdrawEthicsReportSending,
 } from './ethics.actions.ts'
-import {listEthicsActivities, findEthicsYear, readPlannedActivities} from './ethics.store.ts'
+import {findEthicsYear, listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
 import {ethicsDocumentKinds, ethicsYearPath} from './ethics.ts'
-import {changePlannedActivity, planEthicsActivity, plannedEthicsActivityFields, recordActivityNotHeld} from './plan.actions.ts'
+import {
+  changePlannedActivity,
+  planEthicsActivity,
+  plannedEthicsActivityFields,
+  recordActivityNotHeld,
+} from './plan.actions.ts'
 
 export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
@@ -151,7 +156,9 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       }
     },
     fields: {sentOn: field.actDay(), letter: field.text(120)},
-    adapt: ({duty}) => ({sentOn: pastDay((day) => day >= resolveFiscalDate(duty.fiscalYear, '09-01'), 'ethics.tooEarly')}),
+    adapt: ({duty}) => ({
+      sentOn: pastDay((day) => day >= resolveFiscalDate(duty.fiscalYear, '09-01'), 'ethics.tooEarly'),
+    }),
     values: () => ({sentOn: deps.clock.today()}),
     run: (tx, {duty}, input) => recordEthicsReportSent(tx, deps, duty.id, input),
   })

@@ -4,12 +4,12 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showIssuedDocument} from '#services/documents'
 import {collectLivePages} from '#services/live-pages'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, buildTranslatedOptions, type Routes, withdrawalForm} from '#web'
+import {buildTranslatedOptions, type Ctx, field, type Routes, withdrawalForm} from '#web'
 import {choice, problemAt, requiredText, thaiDate} from '#web/fields'
 import {dutyById, dutyEvidenceById, dutyItems} from '../duty.store.ts'
 import {dutyEvidencePath, dutyItemPath} from '../duty.ts'
 import {dutyForms, dutyItemFormOptions, dutyReasonFields} from '../forms.ts'
-import {requireDutyItem} from '../year/opened.ts'
+import {requireDutyItem} from '../year/load.ts'
 import {addDutyEvidence, dutyEvidenceWithdrawal} from './evidence.actions.ts'
 import {dutyEvidenceTemplate} from './live.ts'
 
@@ -42,7 +42,8 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
     fields: {title, onDay, files: field.files({label: 'dutyItem.files', optional: false, accept})},
     values: today,
     check: ({files}) => (files?.length ? [] : [problemAt('files', 'dutyItem.noFile')]),
-    run: (tx, {item}, {files, ...input}) => addDutyEvidence(tx, deps, item.id, {form: 'file', ...input, uploads: files}),
+    run: (tx, {item}, {files, ...input}) =>
+      addDutyEvidence(tx, deps, item.id, {form: 'file', ...input, uploads: files}),
   })
   form('link', {
     ...dutyItemFormOptions(deps, 'link', 'answer'),
@@ -53,7 +54,8 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
       files: field.files({label: 'dutyItem.picture', accept}),
     },
     values: today,
-    run: (tx, {item}, {files, ...input}) => addDutyEvidence(tx, deps, item.id, {form: 'link', ...input, uploads: files}),
+    run: (tx, {item}, {files, ...input}) =>
+      addDutyEvidence(tx, deps, item.id, {form: 'link', ...input, uploads: files}),
   })
   form('page', {
     ...dutyItemFormOptions(deps, 'page', 'answer'),

@@ -3,7 +3,7 @@
 import {type Deps, type Reader, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
-import {type LivePageBlock, blocksModel, collectLivePages} from '#services/live-pages'
+import {blocksModel, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import {dutyById, dutyEvidenceById} from '../duty.store.ts'
 import {type DutyEvidenceTable, dutyItemPath} from '../duty.ts'
 import {readPublishedBlocks} from '../openness/disclosure.store.ts'

@@ -3,8 +3,8 @@ import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} fro
 import {assertOfficialStays} from '#modules/personnel'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {duties, listDutyEvidence, dutyItems, listItemsByCompletion, listDutyItems} from '../duty.store.ts'
-import {type DutyTable, dutySubject, type DutyItemTable} from '../duty.ts'
+import {duties, dutyItems, listDutyEvidence, listDutyItems, listItemsByCompletion} from '../duty.store.ts'
+import {type DutyItemTable, type DutyTable, dutySubject} from '../duty.ts'
 import {maxDutyItems} from '../list/list.ts'
 import {type Completion, listDutyCompletions} from './completion.ts'
 import {type DutyItemOwner, listPossibleItemOwners} from './owner.store.ts'
@@ -31,7 +31,12 @@ export async function lockDutyItem(tx: Tx, id: string, action: 'answer' | 'edit'
   return item
 }
 
-async function requireValidOwner(tx: Tx, provinceId: string, id: string, dueDays: (Day | null)[]): Promise<DutyItemOwner> {
+async function requireValidOwner(
+  tx: Tx,
+  provinceId: string,
+  id: string,
+  dueDays: (Day | null)[],
+): Promise<DutyItemOwner> {
   const owner = (await listPossibleItemOwners(tx.db, provinceId, tx.today)).find((each) => each.id === id)
   if (!owner) throw invalidField('ownerId', 'dutyItem.ownerUnknown')
   await assertOfficialStays(tx.db, 'ownerId', {...owner, unitId: null}, ...dueDays.flatMap((day) => [tx.today, day]))
@@ -39,7 +44,13 @@ async function requireValidOwner(tx: Tx, provinceId: string, id: string, dueDays
 }
 
 /** Assigns items of one duty year to an owner. Without `dueOn`, the items keep their due dates. */
-export async function assignDutyItems(tx: Tx, dutyId: string, ids: string[], ownerId: string, dueOn: Day | null = null) {
+export async function assignDutyItems(
+  tx: Tx,
+  dutyId: string,
+  ids: string[],
+  ownerId: string,
+  dueOn: Day | null = null,
+) {
   const duty = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const those = (await listDutyItems(tx.db, dutyId)).filter(({id}) => ids.includes(id))
   const dueDays = those.filter(({state}) => state === 'open').map((item) => dueOn ?? item.dueOn)
@@ -84,7 +95,10 @@ export async function changeDutyItem(tx: Tx, id: string, version: number, {title
  * Builds the changes for an item with a new definition. Requirements that still exist stay met, and a completed item is
  * reopened if it now has unmet requirements.
  */
-export function buildRewordedItemChanges<Asked extends Pick<DutyItemTable, 'demands'>>(item: DutyItemTable, definition: Asked) {
+export function buildRewordedItemChanges<Asked extends Pick<DutyItemTable, 'demands'>>(
+  item: DutyItemTable,
+  definition: Asked,
+) {
   const demands = readJson(definition.demands)
   const met = readJson(item.met).filter((each) => demands.includes(each))
   const again = item.state === 'done' && met.length < demands.length
@@ -189,7 +203,10 @@ export const createCompletionListener =
   (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
     const isAffected = ({hears}: Completion) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
-    return syncCompletions(tx, new Map(listDutyCompletions(deps.modules).filter(([, completion]) => isAffected(completion))))
+    return syncCompletions(
+      tx,
+      new Map(listDutyCompletions(deps.modules).filter(([, completion]) => isAffected(completion))),
+    )
   }
 
 /** A job that applies automatic completions to the years that were already open before this feature existed. */

@@ -7,22 +7,48 @@ import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callout, fact, field, type Routes, show} from '#web'
 import {optionalText, problemAt, requiredText} from '#web/fields'
 import {dutyName, listDutyEvidence} from '../duty.store.ts'
-import {dutyPath, type DutyEvidenceTable, dutyEvidencePath, dutyEvidenceSubject, dutyItemPath, dutyItemSubject} from '../duty.ts'
-import {validateDatesNotInFuture, parseItemRequirements, dutyForms, metRequirementsField, dutyItemFormOptions, dutyReasonFields, listMetRequirementIndexes} from '../forms.ts'
-import {withChecklistWarning, buildChecklistWarning} from '../list/doubt.ts'
+import {
+  type DutyEvidenceTable,
+  dutyEvidencePath,
+  dutyEvidenceSubject,
+  dutyItemPath,
+  dutyItemSubject,
+  dutyPath,
+} from '../duty.ts'
+import {
+  dutyForms,
+  dutyItemFormOptions,
+  dutyReasonFields,
+  listMetRequirementIndexes,
+  metRequirementsField,
+  parseItemRequirements,
+  validateDatesNotInFuture,
+} from '../forms.ts'
+import {hooksByDutyKind} from '../hooks-by-kind.ts'
 import {addChecklistItem, isChecklistFrozen} from '../list/list.actions.ts'
-import {validateChecklistEntry, checklistEntryFields, optionalItemCodeField, checkPointsFieldName} from '../list/list.fields.ts'
+import {
+  checklistEntryFields,
+  checkPointsFieldName,
+  optionalItemCodeField,
+  validateChecklistEntry,
+} from '../list/list.fields.ts'
 import {withChecklistContext} from '../list/list.routes.ts'
 import {isOnChecklist} from '../list/list.ts'
+import {buildChecklistWarning, withChecklistWarning} from '../list/warning.ts'
 import {findPublishingDeadline, listItaPhases} from '../openness/disclosure.ts'
-import {findGapItemCode} from '../pmqa/standing.ts'
-import {hooksByDutyKind} from '../works.ts'
-import {type DutyItemContext, type DutyYearContext, requireDutyItem, requireDutyYear, buildDutySectionsModel} from '../year/opened.ts'
+import {findGapItemCode} from '../pmqa/evaluation.ts'
+import {
+  buildDutySectionsModel,
+  type DutyItemContext,
+  type DutyYearContext,
+  requireDutyItem,
+  requireDutyYear,
+} from '../year/load.ts'
 import {listDutyCompletions} from './completion.ts'
 import {addExtraDutyItem, answerDutyItem, changeDutyItem, reopenDutyItem, waiveDutyItem} from './item.actions.ts'
 import {type DutyItemOwner, dutyOwnerOptions, listPossibleItemOwners} from './owner.store.ts'
-import {loadDutyItemSummary} from './standing.store.ts'
-import {buildDutyItemRows} from './standing.ts'
+import {loadDutyItemSummary} from './summary.store.ts'
+import {buildDutyItemRows} from './summary.ts'
 
 const hasOwnAnswer = async (db: Reader, {duty, item}: DutyItemContext): Promise<boolean> =>
   item.listed === 1 && Boolean(await hooksByDutyKind[item.kind]?.ownAnswer?.(db, duty))
@@ -56,7 +82,8 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
       const {levels, page} = checklistEntryFields(year.context)
       return {levels, page, ...(await withOwners(year))}
     },
-    widgets: ({context}) => Object.fromEntries(context.levels.map((_, at) => [checkPointsFieldName(at), {optional: true}])),
+    widgets: ({context}) =>
+      Object.fromEntries(context.levels.map((_, at) => [checkPointsFieldName(at), {optional: true}])),
     values: ({duty}) => ({dueOn: findPublishingDeadline(listItaPhases(duty)) ?? fiscalYearEnd(duty.fiscalYear)}),
     check({code, ...input}, {context}) {
       if (code !== null) return validateChecklistEntry({...input, ...(code && {code})}, context)
@@ -102,9 +129,15 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
       met: parseItemRequirements(item).length > 0 ? {} : null,
       ...(item.recordOn && {done: null, doneOn: null}),
     }),
-    values: ({item}) => ({met: listMetRequirementIndexes(item), answer: item.answer, done: item.state === 'done', doneOn: item.doneOn}),
+    values: ({item}) => ({
+      met: listMetRequirementIndexes(item),
+      answer: item.answer,
+      done: item.state === 'done',
+      doneOn: item.doneOn,
+    }),
     check: ({doneOn}) => validateDatesNotInFuture({doneOn}, deps),
-    model: async ({item, duty, t}, {page}) => (parseItemRequirements(item).length > 0 ? withChecklistWarning(await page(), duty, t) : page()),
+    model: async ({item, duty, t}, {page}) =>
+      parseItemRequirements(item).length > 0 ? withChecklistWarning(await page(), duty, t) : page(),
     run(tx, {item}, input, {version}) {
       // The checkboxes are submitted as indexes, so the requirements must not have changed since the form was shown.
       assertUnchanged(item, version)
@@ -129,7 +162,12 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
   router.get(dutyItemPath(':id'), (ctx) => showItem(ctx, deps))
 }
 
-function listItemActions({item, may, t, deps}: DutyItemContext, shown: readonly DutyEvidenceTable[], own: boolean, rewords: boolean) {
+function listItemActions(
+  {item, may, t, deps}: DutyItemContext,
+  shown: readonly DutyEvidenceTable[],
+  own: boolean,
+  rewords: boolean,
+) {
   const {id, state} = item
   const answers = may.answer && state !== 'dropped'
   const canEdit = may.keep && state !== 'dropped'
@@ -150,7 +188,10 @@ function listItemActions({item, may, t, deps}: DutyItemContext, shown: readonly 
   ]
 }
 
-async function buildEvidenceModels({deps, caller, duty, may, t, item}: DutyItemContext, rows: readonly DutyEvidenceTable[]) {
+async function buildEvidenceModels(
+  {deps, caller, duty, may, t, item}: DutyItemContext,
+  rows: readonly DutyEvidenceTable[],
+) {
   const answers = can(caller.ability, 'answer', dutyItemSubject, item)
   const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
   const files = await listFileViewsByRecord(deps, dutyEvidenceSubject, ids, t)
@@ -169,7 +210,8 @@ async function buildEvidenceModels({deps, caller, duty, may, t, item}: DutyItemC
         closedOn: duty.closedOn ?? '',
       }),
       files: files.get(id) ?? [],
-      withdraw: may.answer && !withdrawnOn && item.state !== 'dropped' ? `${dutyItemPath(item.id)}/withdrawal/${id}` : null,
+      withdraw:
+        may.answer && !withdrawnOn && item.state !== 'dropped' ? `${dutyItemPath(item.id)}/withdrawal/${id}` : null,
     }
   })
 }
@@ -208,7 +250,10 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above.slice(0, -1), {label: code, href: null}],
     lead: dutyName(duty, t),
     badge: row?.badge ?? null,
-    demands: parseItemRequirements(item).map((text) => ({text: section?.wordDemand?.(text) ?? text, met: met.includes(text)})),
+    demands: parseItemRequirements(item).map((text) => ({
+      text: section?.wordDemand?.(text) ?? text,
+      met: met.includes(text),
+    })),
     doubt: buildChecklistWarning(duty, t),
     record: recordNotice(opened),
     evidence: await buildEvidenceModels(opened, rows),

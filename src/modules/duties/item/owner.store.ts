@@ -26,7 +26,11 @@ export async function listPossibleItemOwners(db: Reader, provinceId: string, day
     .where((where) =>
       where.or([
         where('unit.provinceId', '=', provinceId),
-        where('account.id', 'in', selectRoleHolders(db, provinceStaffRoles, day).where('roleGrant.scopeId', 'in', units)),
+        where(
+          'account.id',
+          'in',
+          selectRoleHolders(db, provinceStaffRoles, day).where('roleGrant.scopeId', 'in', units),
+        ),
       ]),
     )
     .execute()

@@ -3,17 +3,30 @@
 import {type Caller, type Deps, hasChangedFields, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import type {ImportParameters, ImportHandler} from '#services/imports'
+import type {ImportHandler, ImportParameters} from '#services/imports'
 import type {Day} from '#thai'
 import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
-import {type DutyTable, dutyPath, type DutyItemTable} from '../duty.ts'
-import {assignDutyItems, lockDutyItem, reopenedItemColumns, buildRewordedItemChanges, requireOpenDuty} from '../item/item.actions.ts'
+import {type DutyItemTable, type DutyTable, dutyPath} from '../duty.ts'
+import {
+  assignDutyItems,
+  buildRewordedItemChanges,
+  lockDutyItem,
+  reopenedItemColumns,
+  requireOpenDuty,
+} from '../item/item.actions.ts'
+import {findGapItemCode} from '../pmqa/evaluation.ts'
 import {loadPmqaYear} from '../pmqa/pmqa.store.ts'
 import {hasReachedPmqaStage} from '../pmqa/pmqa.ts'
-import {findGapItemCode} from '../pmqa/standing.ts'
-import {isChecklistUnconfirmed} from './doubt.ts'
-import {type ChecklistEntry, type ChecklistContext, loadChecklistContext, buildChecklistItem} from './list.fields.ts'
-import {hasChangedRequirements, type ChecklistChanges, diffChecklist, isOnChecklist, loadChecklist, maxDutyItems} from './list.ts'
+import {buildChecklistItem, type ChecklistContext, type ChecklistEntry, loadChecklistContext} from './list.fields.ts'
+import {
+  type ChecklistChanges,
+  diffChecklist,
+  hasChangedRequirements,
+  isOnChecklist,
+  loadChecklist,
+  maxDutyItems,
+} from './list.ts'
+import {isChecklistUnconfirmed} from './warning.ts'
 import {type ChosenPages, checklistTableForm, parseChecklistTable} from './workbook.ts'
 
 export const newDutyItemColumns = ({id, unitId, kind}: DutyTable) =>
@@ -50,8 +63,10 @@ export async function applyChecklistChanges(tx: Tx, duty: DutyTable, changes: Ch
   for (const {item, listed, otherwise} of changes.kept) {
     const {dueOn: _, ...columns} = listed
     const params = {...columns, listed: 1, ...(item.doneBy !== listed.doneBy && {recordOn: null})}
-    if (otherwise) await dutyItems.change(tx, item, {...buildRewordedItemChanges(item, params), ...reopenedItemColumns}, 'relisted')
-    else if (item.code !== listed.code || item.page !== listed.page) await dutyItems.change(tx, item, params, 'relisted')
+    if (otherwise)
+      await dutyItems.change(tx, item, {...buildRewordedItemChanges(item, params), ...reopenedItemColumns}, 'relisted')
+    else if (item.code !== listed.code || item.page !== listed.page)
+      await dutyItems.change(tx, item, params, 'relisted')
     else if (hasChangedFields(item, params)) await dutyItems.update(tx, item, params)
   }
   for (const item of changes.gone) await dutyItems.change(tx, item, {state: 'dropped'}, 'relisted')
@@ -83,7 +98,12 @@ function buildSourceChanges(tx: Tx, deps: Deps, duty: DutyTable, source?: string
 
 type Edit = {version?: number; source?: string | null}
 
-async function beginChecklistEdit(tx: Tx, deps: Deps, id: string, {version, source}: Edit = {}): Promise<ChecklistContext> {
+async function beginChecklistEdit(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, source}: Edit = {},
+): Promise<ChecklistContext> {
   const duty = await duties.lockForUpdate(tx, id, 'edit', version ?? null)
   await assertChecklistEditable(tx.db, duty)
   await duties.change(tx, duty, {listEditedOn: tx.today, ...buildSourceChanges(tx, deps, duty, source)}, 'relisted')
@@ -112,7 +132,11 @@ export async function replaceChecklist(
 
 export const checklistWorkbookPath = (dutyId: string): string => `${dutyPath(dutyId)}/workbook`
 
-export async function checklistIntake(deps: Deps, {ability}: Caller, {id = ''}: ImportParameters): Promise<ImportHandler> {
+export async function checklistIntake(
+  deps: Deps,
+  {ability}: Caller,
+  {id = ''}: ImportParameters,
+): Promise<ImportHandler> {
   const duty = await duties.require(deps.db, ability, id, 'edit')
   await assertChecklistEditable(deps.db, duty)
   return {
@@ -127,7 +151,12 @@ export async function checklistIntake(deps: Deps, {ability}: Caller, {id = ''}: 
  * Adds or updates one checklist item. A new code is placed before the first higher code.
  * @returns the item's ID
  */
-async function upsertChecklistItem(tx: Tx, context: ChecklistContext, entry: ChecklistEntry & {dueOn: Day}, item?: DutyItemTable) {
+async function upsertChecklistItem(
+  tx: Tx,
+  context: ChecklistContext,
+  entry: ChecklistEntry & {dueOn: Day},
+  item?: DutyItemTable,
+) {
   const {code, dueOn} = entry
   const others = context.items.filter((each) => isOnChecklist(each) && each.id !== item?.id)
   if (others.some((each) => each.code === code)) throw invalidField('code', 'dutyList.problem.taken', {code})
@@ -143,7 +172,12 @@ async function upsertChecklistItem(tx: Tx, context: ChecklistContext, entry: Che
 }
 
 /** Adds an item to a year's checklist. Using the code of a dropped item restores that item. */
-export async function addChecklistItem(tx: Tx, deps: Deps, dutyId: string, input: ChecklistEntry & {ownerId: string; dueOn: Day}) {
+export async function addChecklistItem(
+  tx: Tx,
+  deps: Deps,
+  dutyId: string,
+  input: ChecklistEntry & {ownerId: string; dueOn: Day},
+) {
   const context = await beginChecklistEdit(tx, deps, dutyId)
   if (context.items.length >= maxDutyItems) throw invalidField('title', 'dutyItem.tooMany', {most: maxDutyItems})
   const dropped = context.items.find(({code, state}) => code === input.code && state === 'dropped')
@@ -153,7 +187,13 @@ export async function addChecklistItem(tx: Tx, deps: Deps, dutyId: string, input
 }
 
 /** Changes a checklist item's code and text. A dropped item or an extra item thereby becomes part of the checklist. */
-export async function rewordChecklistItem(tx: Tx, deps: Deps, {id, dutyId}: DutyItemTable, version: number, entry: ChecklistEntry) {
+export async function rewordChecklistItem(
+  tx: Tx,
+  deps: Deps,
+  {id, dutyId}: DutyItemTable,
+  version: number,
+  entry: ChecklistEntry,
+) {
   const context = await beginChecklistEdit(tx, deps, dutyId)
   const item = await dutyItems.locked(tx, id, version)
   if (findGapItemCode(item)) throw notFound()

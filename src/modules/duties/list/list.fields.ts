@@ -6,8 +6,8 @@ import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
 import {listDutyItems} from '../duty.store.ts'
-import type {DutyTable, DutyItemTable} from '../duty.ts'
-import {parsePmqaFormula} from '../pmqa/standing.ts'
+import type {DutyItemTable, DutyTable} from '../duty.ts'
+import {parsePmqaFormula} from '../pmqa/evaluation.ts'
 import {type ChecklistItem, loadChecklist, normaliseItemTitle} from './list.ts'
 
 /**
@@ -83,7 +83,8 @@ export const noLivePageChoice = 'none'
 export function pageChoiceFields(list: readonly ChecklistItem[] = [], context?: ChecklistContext) {
   const {items = [], pages = () => []} = context ?? {}
   const knownTitles = new Set(items.map(({title}) => normaliseItemTitle(title)))
-  const retitled = context?.duty.kind === 'openness' ? list.filter(({title}) => !knownTitles.has(normaliseItemTitle(title))) : []
+  const retitled =
+    context?.duty.kind === 'openness' ? list.filter(({title}) => !knownTitles.has(normaliseItemTitle(title))) : []
   const options = (t: Translate) => [{value: noLivePageChoice, label: t('dutyList.noPage')}, ...pages(t)]
   const schema = optionalChoice([noLivePageChoice, ...pages().map(({value}) => value)])
   return field.rows({
@@ -101,7 +102,10 @@ export function pageChoiceFields(list: readonly ChecklistItem[] = [], context?: 
  * Validates that a PMQA entry has a category and check points for every level. Check points must be unique within an
  * item, because claims are stored by their text.
  */
-export function validateChecklistEntry({code, levels = []}: Partial<ChecklistEntry>, {categories}: ChecklistContext): Problem[] {
+export function validateChecklistEntry(
+  {code, levels = []}: Partial<ChecklistEntry>,
+  {categories}: ChecklistContext,
+): Problem[] {
   if (categories.length === 0) return []
   const all = levels.flatMap(({points = []}) => points)
   return [
@@ -119,7 +123,10 @@ export function validateChecklistEntry({code, levels = []}: Partial<ChecklistEnt
 /** Converts a checklist item to the values of its form and its workbook row. */
 export function checklistEntryValues({code, title, demands, page, more}: ChecklistItem): Record<string, string | null> {
   const {points} = readJson<{points?: unknown}>(more)
-  const levels = (Array.isArray(points) ? points : []).map((each, at) => [checkPointsFieldName(at), [each].flat().join('\n')])
+  const levels = (Array.isArray(points) ? points : []).map((each, at) => [
+    checkPointsFieldName(at),
+    [each].flat().join('\n'),
+  ])
   return {code, title, page, demands: readJson<string[]>(demands).join('\n'), ...Object.fromEntries(levels)}
 }
 
@@ -127,7 +134,11 @@ export function checklistEntryValues({code, title, demands, page, more}: Checkli
  * Builds an item's columns from an entry, keeping from `was` whatever the entry does not specify. Choosing a live page
  * also sets its year offset and companion pages.
  */
-export function buildChecklistItem(entry: ChecklistEntry, was: DutyItemTable | undefined, {deps, duty, items}: ChecklistContext) {
+export function buildChecklistItem(
+  entry: ChecklistEntry,
+  was: DutyItemTable | undefined,
+  {deps, duty, items}: ChecklistContext,
+) {
   const {code, title, demands, page, levels} = entry
   const usual =
     was?.page === page

@@ -1,11 +1,14 @@
 // Describes in sentences how a changed checklist would affect a duty year's items.
 import {collectLivePages} from '#services/live-pages'
 import type {DutyItemTable} from '../duty.ts'
+import type {DutyPageContext} from '../kind-hooks.ts'
 import {listDisclosures} from '../openness/disclosure.store.ts'
-import type {DutyPageContext} from '../work-of-kind.ts'
 import {type ChecklistChanges, type ChecklistItem, normaliseItemTitle} from './list.ts'
 
-export async function describeChecklistChanges({deps, duty, t}: DutyPageContext, {added, kept, gone}: ChecklistChanges): Promise<string[]> {
+export async function describeChecklistChanges(
+  {deps, duty, t}: DutyPageContext,
+  {added, kept, gone}: ChecklistChanges,
+): Promise<string[]> {
   const editions = await listDisclosures(deps.db, 'dutyId', duty.id)
   const published = new Set(editions.flatMap(({state, itemId}) => (state === 'standing' ? itemId : [])))
   const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})
@@ -24,7 +27,8 @@ export async function describeChecklistChanges({deps, duty, t}: DutyPageContext,
       sentence(
         item,
         say(otherwise ? 'changed' : item.code === listed.code ? 'page' : 'renumbered', listed),
-        (item.code !== listed.code || normaliseItemTitle(item.title) !== normaliseItemTitle(listed.title)) && say('was', item),
+        (item.code !== listed.code || normaliseItemTitle(item.title) !== normaliseItemTitle(listed.title)) &&
+          say('was', item),
         normaliseItemTitle(item.title) !== normaliseItemTitle(listed.title) && describePage(listed),
         item.page !== null && listed.page === null && t('duty.change.noPage'),
       ),

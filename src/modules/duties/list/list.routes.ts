@@ -1,16 +1,38 @@
 // Routes for editing a duty year's checklist, item by item or by uploading a workbook.
 import {can, type Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
-import {buildImportPanel, buildImportFormOptions, findUploadedTable, loadUploadedFile, parseTableFile, tableUploadField} from '#services/imports'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  findUploadedTable,
+  loadUploadedFile,
+  parseTableFile,
+  tableUploadField,
+} from '#services/imports'
 import {type Ctx, correctionReason, field, formGroup, type Routes, sendWorkbook} from '#web'
 import {dutyName} from '../duty.store.ts'
-import {dutyPath, dutyItemPath} from '../duty.ts'
-import {type DutyItemContext, type DutyYearContext, requireDutyItem, requireDutyYear} from '../year/opened.ts'
-import {withChecklistWarning, isChecklistUnconfirmed} from './doubt.ts'
-import {assertChecklistEditable, checklistItemWithdrawal, setChecklistSource, replaceChecklist, rewordChecklistItem, checklistWorkbookPath} from './list.actions.ts'
-import {validateChecklistEntry, checklistEntryFields, checklistEntryValues, loadChecklistContext, noLivePageChoice, pageChoiceFields, checkPointsFieldName} from './list.fields.ts'
+import {dutyItemPath, dutyPath} from '../duty.ts'
+import {type DutyItemContext, type DutyYearContext, requireDutyItem, requireDutyYear} from '../year/load.ts'
+import {
+  assertChecklistEditable,
+  checklistItemWithdrawal,
+  checklistWorkbookPath,
+  replaceChecklist,
+  rewordChecklistItem,
+  setChecklistSource,
+} from './list.actions.ts'
+import {
+  checklistEntryFields,
+  checklistEntryValues,
+  checkPointsFieldName,
+  loadChecklistContext,
+  noLivePageChoice,
+  pageChoiceFields,
+  validateChecklistEntry,
+} from './list.fields.ts'
 import {describeChecklistChanges} from './list.page.ts'
 import {diffChecklist, maxDutyItems} from './list.ts'
+import {isChecklistUnconfirmed, withChecklistWarning} from './warning.ts'
 import {checklistTableForm, parseChecklistTable, writeChecklistWorkbook} from './workbook.ts'
 
 export const withChecklistContext = async <Opened extends DutyYearContext>(opened: Opened) => ({
@@ -88,7 +110,9 @@ export function checklistRoutes(router: Routes, deps: Deps): void {
     adapt: ({list, context}) => ({pages: pageChoiceFields(list, context)}),
     suggest: (year) => ({
       ...sourceOf(year),
-      ...Object.fromEntries(year.list.map(({position, page}) => [field.rowField('page', position), page ?? noLivePageChoice])),
+      ...Object.fromEntries(
+        year.list.map(({position, page}) => [field.rowField('page', position), page ?? noLivePageChoice]),
+      ),
     }),
     // Both versions only increase, so their sum changes if the checklist or the upload's interpretation has changed
     // since the preview.

@@ -9,8 +9,8 @@ import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
 import {createObjectCache, Refusal} from '#lib'
 import {buddhistOffset, type Day, isDay} from '#thai'
-import type {DutyKind, DutyItemTable} from '../duty.ts'
-import {matchRewordedTitles, type LivePageOption, type MatchableItem} from './reworded-titles.ts'
+import type {DutyItemTable, DutyKind} from '../duty.ts'
+import {type LivePageOption, type MatchableItem, matchRewordedTitles} from './reworded-titles.ts'
 
 export const maxDutyItems = 1000
 

@@ -5,8 +5,15 @@ import type {Column, ParsedTable, TableForm, Vocabulary} from '#lib/tables'
 import {readAllRowsOrReject} from '#services/imports'
 import {fiscalYearEnd} from '#thai'
 import {parseFields} from '#web'
-import {validateChecklistEntry, checklistEntryFields, checklistEntryValues, type ChecklistContext, buildChecklistItem, checkPointsFieldName} from './list.fields.ts'
-import {matchChecklistEntries, isOnChecklist, type ChecklistItem, maxDutyItems, normaliseItemTitle} from './list.ts'
+import {
+  buildChecklistItem,
+  type ChecklistContext,
+  checklistEntryFields,
+  checklistEntryValues,
+  checkPointsFieldName,
+  validateChecklistEntry,
+} from './list.fields.ts'
+import {type ChecklistItem, isOnChecklist, matchChecklistEntries, maxDutyItems, normaliseItemTitle} from './list.ts'
 
 export function checklistTableForm({duty, levels, pages}: ChecklistContext): TableForm {
   const all = pages()
@@ -77,7 +84,11 @@ export type ChosenPages = ReadonlyMap<number, string | null>
  * Parses an uploaded table into checklist items.
  * @throws Refusal invalid at `file`, listing every invalid cell
  */
-export async function parseChecklistTable(table: ParsedTable, context: ChecklistContext, chosenPages?: ChosenPages): Promise<ChecklistItem[]> {
+export async function parseChecklistTable(
+  table: ParsedTable,
+  context: ChecklistContext,
+  chosenPages?: ChosenPages,
+): Promise<ChecklistItem[]> {
   const {columns} = checklistTableForm(context)
   const fields = checklistEntryFields(context)
   const codes = new Set<string>()

@@ -1,16 +1,21 @@
 import {hash} from 'node:crypto'
 import {type Deps, type Reader, type Tx, translator} from '#core'
-import {conflict, pluckIds, invalidField, notFound, orNotFound, readJson} from '#lib'
+import {conflict, invalidField, notFound, orNotFound, pluckIds, readJson} from '#lib'
 import {filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {duties, dutyById, listDutyEvidence, dutyItems} from '../duty.store.ts'
-import {dutyEvidenceSubject, type DutyItemTable} from '../duty.ts'
+import {duties, dutyById, dutyItems, listDutyEvidence} from '../duty.store.ts'
+import {type DutyItemTable, dutyEvidenceSubject} from '../duty.ts'
 import {addDutyEvidence} from '../evidence/evidence.actions.ts'
 import {generateLivePage} from '../evidence/live.ts'
 import {answerDutyItem, lockDutyItem, reopenedItemColumns} from '../item/item.actions.ts'
-import {disclosures, findLatestDisclosure, disclosureScores, listDisclosureScores} from './disclosure.store.ts'
-import {type MissingDisclosurePart, type DisclosurePart, listItemLivePages, type DisclosureScoreTable} from './disclosure.ts'
+import {disclosureScores, disclosures, findLatestDisclosure, listDisclosureScores} from './disclosure.store.ts'
+import {
+  type DisclosurePart,
+  type DisclosureScoreTable,
+  listItemLivePages,
+  type MissingDisclosurePart,
+} from './disclosure.ts'
 
 /**
  * Generates the content that would be published for an item today. If its main live page is empty, the companion pages
@@ -88,9 +93,19 @@ async function publishEdition(
  * Publishes a snapshot of an item's live pages, and adds those pages as its evidence.
  * @throws Refusal
  */
-export async function publishItemPages(tx: Tx, deps: Deps, id: string, {version, met, seen}: SelfCheckInput & PreviewHashInput) {
+export async function publishItemPages(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, met, seen}: SelfCheckInput & PreviewHashInput,
+) {
   const item = await lockPublishableItem(tx, id, version)
-  const {parts: content} = await generateDisclosureContent(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
+  const {parts: content} = await generateDisclosureContent(
+    deps,
+    tx.db,
+    item,
+    (await dutyById(tx.db, item.dutyId)).fiscalYear,
+  )
   if (content.length === 0) throw conflict('openness.problem.empty')
   if (seen && !seen.split(' ').includes(hashContent(content))) throw conflict('openness.problem.unseen')
   for (const {name: page, fiscalYear} of content) await addDutyEvidence(tx, deps, id, {form: 'page', page, fiscalYear})
@@ -113,7 +128,9 @@ export async function publishDisclosureItems(
 
 /** Whether the item already has this link as evidence, with a screenshot. */
 export async function hasLinkScreenshot(db: Reader, itemId: string, url: string): Promise<boolean> {
-  const same = (await listDutyEvidence(db, 'itemId', itemId)).filter((row) => row.url === url && row.withdrawnOn === null)
+  const same = (await listDutyEvidence(db, 'itemId', itemId)).filter(
+    (row) => row.url === url && row.withdrawnOn === null,
+  )
   const ids = pluckIds(same)
   return ids.length > 0 && (await filesOfRecords(db, dutyEvidenceSubject, ids)).length > 0
 }
@@ -134,7 +151,12 @@ export async function publishItemLink(
   const item = await lockPublishableItem(tx, id, version)
   if (uploads.length > 0) await addDutyEvidence(tx, deps, id, {form: 'link', title: item.title, url, uploads})
   else if (!(await hasLinkScreenshot(tx.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
-  await publishEdition(tx, item, {url, pages: listItemLivePages(item).map(({page}) => page), content: [], publishedOn}, met)
+  await publishEdition(
+    tx,
+    item,
+    {url, pages: listItemLivePages(item).map(({page}) => page), content: [], publishedOn},
+    met,
+  )
 }
 
 /** Lists an item's file evidence, which can be published. Screenshots of links are excluded. */
@@ -149,10 +171,16 @@ type FilesInput = SelfCheckInput & {evidenceId: string | null; uploads: readonly
  */
 export async function publishItemFiles(tx: Tx, deps: Deps, id: string, {version, met, uploads, ...chosen}: FilesInput) {
   const item = await lockPublishableItem(tx, id, version)
-  const evidenceId = chosen.evidenceId ?? (await addDutyEvidence(tx, deps, id, {form: 'file', title: item.title, uploads}))
+  const evidenceId =
+    chosen.evidenceId ?? (await addDutyEvidence(tx, deps, id, {form: 'file', title: item.title, uploads}))
   if (!(await listPublishableEvidence(tx.db, id)).some((row) => row.id === evidenceId))
     throw invalidField('evidenceId', 'form.choiceUnknown')
-  await publishEdition(tx, item, {url: null, pages: listItemLivePages(item).map(({page}) => page), content: [], evidenceId}, met)
+  await publishEdition(
+    tx,
+    item,
+    {url: null, pages: listItemLivePages(item).map(({page}) => page), content: [], evidenceId},
+    met,
+  )
 }
 
 /**

@@ -9,34 +9,34 @@ import {listDutyEvidence} from '../duty.store.ts'
 import {dutyEvidenceSubject} from '../duty.ts'
 import {webUrlSchema} from '../evidence/evidence.routes.ts'
 import {
-  validateRemovalReason,
-  validateDatesNotInFuture,
-  parseItemRequirements,
   dutyForms,
-  metRequirementsField,
   dutyReasonFields,
-  removalFields,
   listMetRequirementIndexes,
+  metRequirementsField,
+  parseItemRequirements,
+  removalFields,
+  validateDatesNotInFuture,
+  validateRemovalReason,
 } from '../forms.ts'
-import {withChecklistWarning, buildChecklistWarning} from '../list/doubt.ts'
-import {type DutyItemContext, requireDutyItem} from '../year/opened.ts'
+import {buildChecklistWarning, withChecklistWarning} from '../list/warning.ts'
+import {type DutyItemContext, requireDutyItem} from '../year/load.ts'
 import {
+  assertLinkDisclosure,
   correctPublicationDate,
-  listPublishableEvidence,
-  hasLinkScreenshot,
   generateDisclosureContent,
+  hasLinkScreenshot,
+  listPublishableEvidence,
+  previewHashField,
   publishItemFiles,
   publishItemLink,
   publishItemPages,
   recordDisclosureScore,
-  assertLinkDisclosure,
-  previewHashField,
   withdrawDisclosure,
 } from './disclosure.actions.ts'
 import {findDisclosure, listDisclosureScores} from './disclosure.store.ts'
 import {disclosurePath, listItemLivePages, readPublishedParts} from './disclosure.ts'
 import {yearMeasuresPath} from './measure/measure.ts'
-import {describeMissingPart, buildDisclosurePartsModel} from './parts.page.ts'
+import {buildDisclosurePartsModel, describeMissingPart} from './parts.page.ts'
 
 /** Returns the common options of an item's disclosure forms: path, loader, heading and success message. */
 const disclosureFormOptions = (deps: Deps, name: string, below = '') => ({
@@ -52,7 +52,9 @@ const disclosureFormOptions = (deps: Deps, name: string, below = '') => ({
 
 /** Builds the requirement checkboxes that every publishing form includes. */
 const selfCheckFields = ({item}: DutyItemContext) => ({met: metRequirementsField(parseItemRequirements(item))})
-const selfCheckWidget = ({item}: DutyItemContext) => ({met: parseItemRequirements(item).length > 0 ? {help: 'openness.help.met'} : null})
+const selfCheckWidget = ({item}: DutyItemContext) => ({
+  met: parseItemRequirements(item).length > 0 ? {help: 'openness.help.met'} : null,
+})
 
 /** Builds the preview of what would be published today, with a warning about live pages that have no content. */
 async function buildPreview({deps, item, duty, t}: DutyItemContext) {
@@ -67,7 +69,12 @@ async function buildPreview({deps, item, duty, t}: DutyItemContext) {
       lacking.push({text: t(`openness.way.${form}`), href: disclosurePath(item.id, form)})
   const text = t(parts.length > 0 ? 'openness.lacksPart' : 'openness.problem.empty')
   const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
-  return {parts: buildDisclosurePartsModel(parts), lacks, hidden: [previewHashField([parts])], doubt: buildChecklistWarning(duty, t)}
+  return {
+    parts: buildDisclosurePartsModel(parts),
+    lacks,
+    hidden: [previewHashField([parts])],
+    doubt: buildChecklistWarning(duty, t),
+  }
 }
 
 const findLatestLinkUrl = async ({deps, item}: DutyItemContext) =>
@@ -144,7 +151,10 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     ...disclosureFormOptions(deps, 'withdrawal', '/:edition'),
-    load: async (ctx) => ({...(await requireDutyItem(ctx, deps, 'edit', 'openness')), edition: String(ctx.params.edition)}),
+    load: async (ctx) => ({
+      ...(await requireDutyItem(ctx, deps, 'edit', 'openness')),
+      edition: String(ctx.params.edition),
+    }),
     fields: dutyReasonFields(),
     version: ({item}) => item.version,
     run: (tx, {item, edition}, {reason}) => withdrawDisclosure(tx, item.id, edition, reason),

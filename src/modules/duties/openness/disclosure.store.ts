@@ -62,7 +62,11 @@ const selectPublicEditions = (db: Reader, provinceId: string) =>
 
 export const listPublishedYears = async (db: Reader, provinceId: string): Promise<number[]> =>
   (
-    await selectPublicEditions(db, provinceId).select('duty.fiscalYear').distinct().orderBy('duty.fiscalYear', 'desc').execute()
+    await selectPublicEditions(db, provinceId)
+      .select('duty.fiscalYear')
+      .distinct()
+      .orderBy('duty.fiscalYear', 'desc')
+      .execute()
   ).map(({fiscalYear}) => fiscalYear)
 
 export const listPublishedItems = (db: Reader, provinceId: string, year: number) =>

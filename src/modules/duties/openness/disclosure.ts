@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, type Json, readJson} from '#lib'
 import type {LivePageBlock} from '#services/live-pages'
 import {addYears, type Day, isDay} from '#thai'
-import {type DutyTable, dutyPath, type DutyItemTable, dutyItemPath} from '../duty.ts'
+import {type DutyItemTable, type DutyTable, dutyItemPath, dutyPath} from '../duty.ts'
 import {resolveFiscalDate} from '../list/list.ts'
 import {publishedPartsSchema} from './published-parts.schema.ts'
 
@@ -15,7 +15,14 @@ declare module '#core' {
   }
 }
 
-type ItemRowColumns = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
+type ItemRowColumns = {
+  id: string
+  itemId: string
+  dutyId: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
 
 /**
  * One edition of a disclosure. An item has at most one current (`standing`) edition, and only that edition is public.
@@ -93,7 +100,8 @@ export const findCustomItaCalendar = ({more}: DutyCalendarColumns): {year: numbe
  */
 export function listItaPhases(duty: DutyCalendarColumns): ItaPhase[] {
   const own = findCustomItaCalendar(duty)
-  const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : resolveFiscalDate(duty.fiscalYear, day))
+  const dayOf = (day: string) =>
+    own ? addYears(day, duty.fiscalYear - own.year) : resolveFiscalDate(duty.fiscalYear, day)
   const windows = (own ?? checklistExtrasSchema.safeParse(readJson(duty.more)).data)?.windows ?? []
   return windows.map(({name, from, until}) => ({name, from: dayOf(from), until: dayOf(until)}))
 }
@@ -105,4 +113,5 @@ export const listItemLivePages = ({page, yearsBack, more}: Pick<DutyItemTable, '
   page === null ? [] : [{page, yearsBack}, ...(itemExtrasSchema.safeParse(readJson(more)).data?.also ?? [])]
 
 /** Whether the item must be published, which is so unless it was waived or dropped. */
-export const isDisclosureRequired = ({state}: Pick<DutyItemTable, 'state'>): boolean => state === 'open' || state === 'done'
+export const isDisclosureRequired = ({state}: Pick<DutyItemTable, 'state'>): boolean =>
+  state === 'open' || state === 'done'

@@ -1,12 +1,13 @@
 // Finds published editions that contain no figures. Earlier releases treated such pages as ready to publish.
 
-import {addRecordCoverageNote, type LivePageBlock, collectLivePages} from '#services/live-pages'
-import type {DutyPageContext} from '../work-of-kind.ts'
+import {addRecordCoverageNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import type {DutyPageContext} from '../kind-hooks.ts'
 import {readPublicContents} from './disclosure.store.ts'
 import {readPublishedParts} from './disclosure.ts'
 
 /** Earlier releases stored the note about missing records without `missingBecause`, so its wording identifies it. */
-const isMissingNote = ({text, missingBecause}: LivePageBlock) => missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
+const isMissingNote = ({text, missingBecause}: LivePageBlock) =>
+  missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
 
 function lacksFigures(blocks: LivePageBlock[]): boolean {
   const cells = blocks.flatMap(({table}) => table?.rows.flatMap((row) => row.slice(1)) ?? [])
@@ -18,14 +19,21 @@ function lacksFigures(blocks: LivePageBlock[]): boolean {
  * Returns the IDs of the items whose published main page shows only a note about missing records, or only suppressed
  * numbers.
  */
-export async function findEmptyEditions({deps, t}: DutyPageContext, by: 'itemId' | 'dutyId', id: string): Promise<string[]> {
+export async function findEmptyEditions(
+  {deps, t}: DutyPageContext,
+  by: 'itemId' | 'dutyId',
+  id: string,
+): Promise<string[]> {
   const itemIds: string[] = []
   for (const {itemId, content} of await readPublicContents(deps.db, by, id)) {
     const [part] = readPublishedParts(content)
     if (!part) continue
     const counts = collectLivePages(deps).get(part.name)?.counts
     const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}
-    if (lacksFigures(part.blocks) || (counts && lacksFigures(await addRecordCoverageNote(request, counts, part.blocks))))
+    if (
+      lacksFigures(part.blocks) ||
+      (counts && lacksFigures(await addRecordCoverageNote(request, counts, part.blocks)))
+    )
       itemIds.push(itemId)
   }
   return itemIds

@@ -2,8 +2,13 @@
 
 import type {Module} from '#core'
 import {whoCan} from '#services/tasks'
-import {antiCorruptionPlanPage, antiCorruptionReportPage, integrityPlanPage, integrityReportPage} from './measure/measure.live.ts'
-import {integrityMeasureEntity, measureTasks, itaResults} from './measure/measure.ts'
+import {
+  antiCorruptionPlanPage,
+  antiCorruptionReportPage,
+  integrityPlanPage,
+  integrityReportPage,
+} from './measure/measure.live.ts'
+import {integrityMeasureEntity, itaResults, measureTasks} from './measure/measure.ts'
 import {hasPublicDisclosures} from './open.routes.ts'
 
 export {opennessFacts} from './year-facts.ts'

@@ -4,13 +4,13 @@
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {formatFileSize, filesOfRecord, sendFile} from '#services/files'
-import {addRecordCoverageNote, type LivePageBlock, collectLivePages} from '#services/live-pages'
+import {filesOfRecord, formatFileSize, sendFile} from '#services/files'
+import {addRecordCoverageNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, listPortals, show, translatorFor} from '#web'
 import {dutyEvidenceSubject} from '../duty.ts'
 import {findDisclosure, listPublishedItems, listPublishedYears} from './disclosure.store.ts'
-import {publicDisclosurePath, opennessPortalSegment, type DisclosurePart, readPublishedParts} from './disclosure.ts'
+import {type DisclosurePart, opennessPortalSegment, publicDisclosurePath, readPublishedParts} from './disclosure.ts'
 import {buildDisclosurePartsModel} from './parts.page.ts'
 
 export const publicDisclosureRoutes: DefinePages = (router, deps) => {
@@ -63,7 +63,8 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 const thai = translator('th')
-const replaceNoneWithUnrecorded = (cell: string) => (cell === thai('tally.none') ? thai('setting.records.missing') : cell)
+const replaceNoneWithUnrecorded = (cell: string) =>
+  cell === thai('tally.none') ? thai('setting.records.missing') : cell
 const markBlockUnrecorded = ({text, table, ...block}: LivePageBlock): LivePageBlock => ({
   ...block,
   ...(text && {text: replaceNoneWithUnrecorded(text)}),
@@ -80,7 +81,8 @@ async function annotateUnrecordedPeriods(deps: Deps, content: DisclosurePart[]):
     const {counts, alsoCounts} = collectLivePages(deps).get(part.name) ?? {}
     if (alsoCounts) {
       const [note] = await addRecordCoverageNote({...today, fiscalYear: part.fiscalYear}, alsoCounts, [])
-      if (note && !part.blocks.some(({text}) => text === note.text)) part.blocks = [note, ...part.blocks.map(markBlockUnrecorded)]
+      if (note && !part.blocks.some(({text}) => text === note.text))
+        part.blocks = [note, ...part.blocks.map(markBlockUnrecorded)]
     }
     if (!counts) continue
     const blocks = await addRecordCoverageNote({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
@@ -95,7 +97,12 @@ async function loadPublishedEdition(ctx: Ctx, deps: Deps) {
   const item = rows.find(({code}) => code === ctx.params.code)
   const row = item && (await findDisclosure(deps.db, item.itemId, item.id))
   if (!item || !row) throw notFound()
-  return {page, item, row, files: row.evidenceId ? await filesOfRecord(deps.db, dutyEvidenceSubject, row.evidenceId) : []}
+  return {
+    page,
+    item,
+    row,
+    files: row.evidenceId ? await filesOfRecord(deps.db, dutyEvidenceSubject, row.evidenceId) : [],
+  }
 }
 
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,22 +5,22 @@ import {fiscalYearOf, formatDay} from '#thai'
 import {optionalFact} from '#web'
 import {listDutyEvidence} from '../duty.store.ts'
 import {dutyItemPath, dutyItemSubject} from '../duty.ts'
-import {isChecklistUnconfirmed} from '../list/doubt.ts'
-import type {ActionLink, DutyKindHooks, DutyPageContext} from '../work-of-kind.ts'
-import {listDisclosures, listDisclosureScores, listItemsWithDisclosures} from './disclosure.store.ts'
+import type {ActionLink, DutyKindHooks, DutyPageContext} from '../kind-hooks.ts'
+import {isChecklistUnconfirmed} from '../list/warning.ts'
+import {listDisclosureScores, listDisclosures, listItemsWithDisclosures} from './disclosure.store.ts'
 import {
-  itaCalendarPath,
   disclosurePath,
   disclosuresPath,
-  isDisclosureRequired,
-  publicDisclosurePath,
   findCustomItaCalendar,
-  publicationPath,
+  isDisclosureRequired,
+  itaCalendarPath,
   listItaPhases,
+  publicationPath,
+  publicDisclosurePath,
 } from './disclosure.ts'
 import {findEmptyEditions} from './empty-editions.ts'
 import {itaResultFacts} from './measure/measure.page.ts'
-import {yearMeasuresPath, formatItaScore, findItaResult, itaResultPath} from './measure/measure.ts'
+import {findItaResult, formatItaScore, itaResultPath, yearMeasuresPath} from './measure/measure.ts'
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
 
@@ -40,11 +40,15 @@ export const opennessHooks: DutyKindHooks = {
     const {id, unitId, fiscalYear: year} = duty
     const today = deps.clock.today()
     const link = actionLinks(reading)
-    const [all, result] = await Promise.all([listItemsWithDisclosures(deps.db, id), findItaResult(deps.db, unitId, year)])
+    const [all, result] = await Promise.all([
+      listItemsWithDisclosures(deps.db, id),
+      findItaResult(deps.db, unitId, year),
+    ])
     const owed = all.filter(({item}) => isDisclosureRequired(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
     const scored = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
-    const mean = scored.length > 0 ? formatItaScore((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
+    const mean =
+      scored.length > 0 ? formatItaScore((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
     const path = all.some(({latest}) => latest?.state === 'standing') ? publicDisclosurePath(year) : null
     const published = [
       ...optionalFact(
@@ -65,7 +69,8 @@ export const opennessHooks: DutyKindHooks = {
     )
     // Confirming a checklist's items does not confirm its calendar, so the calendar is flagged until the office enters
     // this year's dates.
-    const isBorrowed = findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
+    const isBorrowed =
+      findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
     const emptyIds = may.keep ? await findEmptyEditions(reading, 'dutyId', id) : []

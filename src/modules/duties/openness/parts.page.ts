@@ -1,8 +1,8 @@
 // Formats a disclosure's content for the partial `duties/openness/parts`, which both the public page and the preview
 // use.
 import type {Deps, Translate} from '#core'
-import {type LivePageBlock, collectLivePages} from '#services/live-pages'
-import type {MissingDisclosurePart, DisclosurePart} from './disclosure.ts'
+import {collectLivePages, type LivePageBlock} from '#services/live-pages'
+import type {DisclosurePart, MissingDisclosurePart} from './disclosure.ts'
 
 const numericCellPattern = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
 
@@ -34,7 +34,11 @@ export const buildDisclosurePartsModel = (parts: readonly DisclosurePart[]) =>
   }))
 
 /** Names a page that has nothing to publish, and says what the office can do about it. */
-export function describeMissingPart(deps: Deps, {page, fiscalYear, reason}: MissingDisclosurePart, t: Translate): string {
+export function describeMissingPart(
+  deps: Deps,
+  {page, fiscalYear, reason}: MissingDisclosurePart,
+  t: Translate,
+): string {
   const name = t('openness.pageOfYear', {
     title: collectLivePages(deps).has(page) ? t(`live.${page}`) : page,
     year: fiscalYear,

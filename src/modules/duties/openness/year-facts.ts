@@ -3,9 +3,9 @@ import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {findDutyYear, listDutyItems} from '../duty.store.ts'
-import type {DutyTable, DutyItemTable} from '../duty.ts'
+import type {DutyItemTable, DutyTable} from '../duty.ts'
 import {listDisclosures} from './disclosure.store.ts'
-import {isDisclosureRequired, findPublishingDeadline, listItaPhases} from './disclosure.ts'
+import {findPublishingDeadline, isDisclosureRequired, listItaPhases} from './disclosure.ts'
 
 export type OpennessFacts = {
   disclosureClosesOn: Day | null

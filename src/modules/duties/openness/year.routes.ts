@@ -7,25 +7,25 @@ import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
 import {choices, optionalText, problemAt} from '#web/fields'
 import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
 import {type DutyItemTable, dutyItemPath} from '../duty.ts'
-import {parseItemRequirements, dutyForms} from '../forms.ts'
+import {dutyForms, parseItemRequirements} from '../forms.ts'
 import {requireOpenDuty} from '../item/item.actions.ts'
-import {buildChecklistWarning} from '../list/doubt.ts'
-import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
-import {generateDisclosureContent, publishDisclosureItems, previewHashField} from './disclosure.actions.ts'
+import {buildChecklistWarning} from '../list/warning.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
+import {generateDisclosureContent, previewHashField, publishDisclosureItems} from './disclosure.actions.ts'
 import {listItemsWithDisclosures} from './disclosure.store.ts'
 import {
-  itaCalendarPath,
   disclosurePath,
   disclosuresPath,
-  isDisclosureRequired,
-  publicDisclosurePath,
-  publicationPath,
   findPublishingDeadline,
   type ItaPhase,
+  isDisclosureRequired,
+  itaCalendarPath,
   itaPhaseNames,
   listItaPhases,
+  publicationPath,
+  publicDisclosurePath,
 } from './disclosure.ts'
-import {describeMissingPart, buildDisclosurePartsModel} from './parts.page.ts'
+import {buildDisclosurePartsModel, describeMissingPart} from './parts.page.ts'
 
 const itemLabel = ({code, title}: DutyItemTable) => `${code} ${title}`
 
@@ -34,7 +34,6 @@ const itemsField = (codes: readonly string[]) =>
     {kind: 'checkboxes', label: 'openness.ready'},
     choices(codes).refine((chosen) => chosen.length > 0, 'openness.problem.none'),
   )
-
 
 /**
  * Saves the year's own assessment calendar, replacing the checklist's calendar. Items that were due on the old
@@ -51,7 +50,8 @@ async function setCalendar(tx: Tx, id: string, version: number, windows: ItaPhas
   const before = findPublishingDeadline(listItaPhases(duty))
   const dueOn = findPublishingDeadline(windows)
   if (!dueOn || dueOn === before) return
-  for (const item of await listDutyItems(tx.db, id)) if (item.dueOn === before) await dutyItems.change(tx, item, {dueOn})
+  for (const item of await listDutyItems(tx.db, id))
+    if (item.dueOn === before) await dutyItems.change(tx, item, {dueOn})
 }
 
 const phaseRows = field.rows({
@@ -115,7 +115,11 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
             ? {tone: 'attention', title: null, text: t('openness.lacksPart'), items: missingParts}
             : null,
         doubt: buildChecklistWarning(duty, t),
-        ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: buildDisclosurePartsModel(parts)})),
+        ready: ready.map(({item, parts}) => ({
+          code: item.code,
+          title: item.title,
+          parts: buildDisclosurePartsModel(parts),
+        })),
         lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
       }
     },
@@ -158,7 +162,8 @@ async function generatePreviews({deps, duty}: DutyYearContext) {
     ({item, latest}) => item.page !== null && isDisclosureRequired(item) && latest?.state !== 'standing',
   )
   const previews = []
-  for (const each of waiting) previews.push({...each, ...(await generateDisclosureContent(deps, deps.db, each.item, duty.fiscalYear))})
+  for (const each of waiting)
+    previews.push({...each, ...(await generateDisclosureContent(deps, deps.db, each.item, duty.fiscalYear))})
   return {
     ready: previews.filter(({parts}) => parts.length > 0),
     empty: previews.filter(({parts}) => parts.length === 0),

@@ -5,15 +5,23 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
-import {dutyEvidence, listDutyEvidence, dutyItems} from '../duty.store.ts'
-import {dutyEvidenceSubject, type DutyItemTable} from '../duty.ts'
+import {dutyEvidence, dutyItems, listDutyEvidence} from '../duty.store.ts'
+import {type DutyItemTable, dutyEvidenceSubject} from '../duty.ts'
 import {addDutyEvidence} from '../evidence/evidence.actions.ts'
 import {generateLivePage} from '../evidence/live.ts'
 import {addExtraDutyItem, finishDutyItem, lockDutyItem, reopenDutyItem, waiveDutyItem} from '../item/item.actions.ts'
-import type {DutyKindHooks} from '../work-of-kind.ts'
-import {pmqaAnswers, pmqaAssessments, loadPmqaYearById, loadPmqaYears} from './pmqa.store.ts'
-import {pmqaAnswerParts, type CheckPointClaims, hasReachedPmqaStage, pmqaPageLimits, printedLineCount, pmqaProfileParts, type PmqaAnswerTexts} from './pmqa.ts'
-import {type PmqaCriterion, findGapItemCode, type PmqaYear} from './standing.ts'
+import type {DutyKindHooks} from '../kind-hooks.ts'
+import {findGapItemCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
+import {loadPmqaYearById, loadPmqaYears, pmqaAnswers, pmqaAssessments} from './pmqa.store.ts'
+import {
+  type CheckPointClaims,
+  hasReachedPmqaStage,
+  type PmqaAnswerTexts,
+  pmqaAnswerParts,
+  pmqaPageLimits,
+  pmqaProfileParts,
+  printedLineCount,
+} from './pmqa.ts'
 
 const thai = translator('th')
 
@@ -42,7 +50,11 @@ export type PmqaAnswerInput = PmqaAnswerTexts & {ties: string[]; claims: Claim[]
 export function validatePmqaAnswerTexts(input: Partial<PmqaAnswerTexts>, done: boolean): Problem[] {
   const lines = pmqaAnswerParts.map((part) => printedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
-  const values = {lines: all, most: pmqaPageLimits.lines, letters: (all - pmqaPageLimits.lines) * pmqaPageLimits.letters}
+  const values = {
+    lines: all,
+    most: pmqaPageLimits.lines,
+    letters: (all - pmqaPageLimits.lines) * pmqaPageLimits.letters,
+  }
   return pmqaAnswerParts.flatMap((field, at): Problem[] => {
     if (all > pmqaPageLimits.lines && at === lines.indexOf(Math.max(...lines)))
       return [{field, message: {key: 'pmqa.problem.tooLong', values}}]
@@ -50,10 +62,20 @@ export function validatePmqaAnswerTexts(input: Partial<PmqaAnswerTexts>, done: b
   })
 }
 
-async function resolveClaimEvidence(tx: Tx, deps: Deps, criterion: PmqaCriterion, fiscalYear: number, {field, by}: Claim) {
+async function resolveClaimEvidence(
+  tx: Tx,
+  deps: Deps,
+  criterion: PmqaCriterion,
+  fiscalYear: number,
+  {field, by}: Claim,
+) {
   if (by === noEvidenceChoice) return ''
   if (criterion.evidence.some(({id}) => id === by)) return by
-  const live = {form: 'page', page: criterion.pages.find((page) => livePageChoiceValue(page) === by) ?? '', fiscalYear} as const
+  const live = {
+    form: 'page',
+    page: criterion.pages.find((page) => livePageChoiceValue(page) === by) ?? '',
+    fiscalYear,
+  } as const
   if (!(await generateLivePage(deps, tx.db, criterion.item.unitId, live)))
     throw invalidField(field, 'pmqa.problem.evidenceGone')
   return addDutyEvidence(tx, deps, criterion.item.id, live)
@@ -91,7 +113,11 @@ export type PmqaImprovementInput = {opportunity: string; action: string; ownerId
  * @returns the action's ID
  * @throws Refusal
  */
-export async function planPmqaImprovement(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: PmqaImprovementInput): Promise<string> {
+export async function planPmqaImprovement(
+  tx: Tx,
+  itemId: string,
+  {opportunity, action, ownerId, dueOn}: PmqaImprovementInput,
+): Promise<string> {
   const {dutyId, code} = await lockDutyItem(tx, itemId, 'edit')
   requirePmqaCriterion(await loadPmqaYearById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
@@ -104,7 +130,13 @@ export async function planPmqaImprovement(tx: Tx, itemId: string, {opportunity, 
  * Carries an unfinished improvement action over to the new year, with its due date and evidence. The copy of a finished
  * action is removed.
  */
-async function carryOverAction(tx: Tx, {keys}: Deps, from: DutyItemTable, to: DutyItemTable, year: number): Promise<void> {
+async function carryOverAction(
+  tx: Tx,
+  {keys}: Deps,
+  from: DutyItemTable,
+  to: DutyItemTable,
+  year: number,
+): Promise<void> {
   if (from.state !== 'open') return dutyItems.remove(tx, to, 'pmqa-settled')
   await dutyItems.change(tx, to, {dueOn: from.dueOn})
   for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await listDutyEvidence(
@@ -114,7 +146,11 @@ async function carryOverAction(tx: Tx, {keys}: Deps, from: DutyItemTable, to: Du
   )) {
     if (withdrawnOn !== null) continue
     const copy = {form, title, url, page, fiscalYear, onDay, itemId: to.id, dutyId: to.dutyId}
-    const owner = {subject: dutyEvidenceSubject, subjectId: await dutyEvidence.add(tx, copy, 'evidenced'), unitId: to.unitId}
+    const owner = {
+      subject: dutyEvidenceSubject,
+      subjectId: await dutyEvidence.add(tx, copy, 'evidenced'),
+      unitId: to.unitId,
+    }
     await copyFiles(tx, keys, await filesOfRecord(tx.db, dutyEvidenceSubject, id), owner)
   }
   await waiveDutyItem(tx, from.id, null, thai('pmqa.carried', {year}))
@@ -128,7 +164,8 @@ export const copyPmqaYear: NonNullable<DutyKindHooks['copy']> = async (tx, years
   const [last] = await loadPmqaYears(tx.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
   const profile = Object.fromEntries(pmqaProfileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
-  if (last?.assessment) await pmqaAssessments.add(tx, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
+  if (last?.assessment)
+    await pmqaAssessments.add(tx, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
   const copies = pairs.flatMap(({from, to}) => {
     const answer = last?.asked.find(({item}) => item.id === from.id)?.answer
     if (!answer) return []
@@ -137,5 +174,6 @@ export const copyPmqaYear: NonNullable<DutyKindHooks['copy']> = async (tx, years
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
   await pmqaAnswers.addAll(tx, copies, 'pmqa-copied')
-  for (const {from, to} of pairs) if (findGapItemCode(from)) await carryOverAction(tx, deps, from, to, years.to.fiscalYear)
+  for (const {from, to} of pairs)
+    if (findGapItemCode(from)) await carryOverAction(tx, deps, from, to, years.to.fiscalYear)
 }

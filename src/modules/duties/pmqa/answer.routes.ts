@@ -7,14 +7,21 @@ import {problemAt} from '#web/fields'
 import {generateLivePage} from '../evidence/live.ts'
 import {dutyForms} from '../forms.ts'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
-import {withChecklistWarning} from '../list/doubt.ts'
-import {requireDutyItem} from '../year/opened.ts'
-import {noEvidenceChoice, requirePmqaCriterion, livePageChoiceValue, planPmqaImprovement, validatePmqaAnswerTexts, savePmqaAnswer} from './answer.actions.ts'
-import {pmqaAnswerFields, checkPointClaimRows, checkPointFieldName} from './pmqa.fields.ts'
+import {withChecklistWarning} from '../list/warning.ts'
+import {requireDutyItem} from '../year/load.ts'
+import {
+  livePageChoiceValue,
+  noEvidenceChoice,
+  planPmqaImprovement,
+  requirePmqaCriterion,
+  savePmqaAnswer,
+  validatePmqaAnswerTexts,
+} from './answer.actions.ts'
+import {checkPointClaimRows, checkPointFieldName, pmqaAnswerFields} from './pmqa.fields.ts'
 import {listNextCheckPoints} from './pmqa.page.ts'
 import {buildPmqaItemDocument} from './pmqa.paper.ts'
 import {loadPmqaYear} from './pmqa.store.ts'
-import {pmqaAnswerParts, pmqaPageLimits, pmqaItemPath} from './pmqa.ts'
+import {pmqaAnswerParts, pmqaItemPath, pmqaPageLimits} from './pmqa.ts'
 import {buildPmqaDocumentNotes} from './warnings.ts'
 
 async function loadCriterionContext(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'edit') {
@@ -53,7 +60,9 @@ export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
     values: ({criterion: {answer, checks}, item}) => ({
       ...Object.fromEntries(pmqaAnswerParts.map((part) => [part, answer?.[part]])),
       ...Object.fromEntries(
-        checks.flat().map(({point, claimed, by}) => [checkPointFieldName(point), by?.id ?? (claimed ? noEvidenceChoice : '')]),
+        checks
+          .flat()
+          .map(({point, claimed, by}) => [checkPointFieldName(point), by?.id ?? (claimed ? noEvidenceChoice : '')]),
       ),
       ties: readJson(answer?.ties ?? '[]'),
       done: item.state === 'done',

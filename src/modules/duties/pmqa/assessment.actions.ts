@@ -4,13 +4,13 @@ import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
 import {
-  type paperApprovalFields,
-  createApprovalAuthority,
-  correctEarlierApproval,
   type ApprovalResult,
+  type ApprovalRouting,
+  correctEarlierApproval,
+  createApprovalAuthority,
+  type paperApprovalFields,
   resolveProposalDate,
   submitForApproval,
-  type ApprovalRouting,
   withdrawRequest,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
@@ -19,11 +19,11 @@ import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import {assignDutyItems, finishDutyItem, requireOpenDuty} from '../item/item.actions.ts'
-import {pmqaAssessments, countStaffByLevel, loadPmqaYear} from './pmqa.store.ts'
-import {type PmqaProfile, pmqaDocumentType, type PmqaStage} from './pmqa.ts'
+import {calculatePmqaScores} from './evaluation.ts'
+import {countStaffByLevel, loadPmqaYear, pmqaAssessments} from './pmqa.store.ts'
+import {type PmqaProfile, type PmqaStage, pmqaDocumentType} from './pmqa.ts'
 import {formatPmqaScore, maxPmqaScore, type PmqaLevel} from './score.ts'
 import type {EnteredTotals} from './score-basis.ts'
-import {calculatePmqaScores} from './standing.ts'
 
 const thai = translator('th')
 
@@ -42,7 +42,8 @@ const stagesByStep = {
 } satisfies Record<string, PmqaStage[]>
 export type PmqaStep = keyof typeof stagesByStep
 
-export const isPmqaStepAllowed = (step: PmqaStep, stage: PmqaStage): boolean => (stagesByStep[step] as PmqaStage[]).includes(stage)
+export const isPmqaStepAllowed = (step: PmqaStep, stage: PmqaStage): boolean =>
+  (stagesByStep[step] as PmqaStage[]).includes(stage)
 
 /**
  * Locks the duty year, which also guards its assessment, and checks the stage and version for `step`.
@@ -105,7 +106,13 @@ export async function submitPmqaReview(
     reviewedOn: earlier ? null : resolveProposalDate(tx, input),
     marks: JSON.stringify({...marks, basis, ownTotals: row.ownTotals}),
   } as const
-  await pmqaAssessments.change(tx, row, reviewed, 'pmqa-reviewed', own ? {after: {overall: formatPmqaScore(own.overall)}} : {})
+  await pmqaAssessments.change(
+    tx,
+    row,
+    reviewed,
+    'pmqa-reviewed',
+    own ? {after: {overall: formatPmqaScore(own.overall)}} : {},
+  )
   if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
   return submitForApproval(tx, deps, {matter: pmqaDocumentType, subjectId: dutyId, ...input, route: null, earlier})
 }
@@ -120,9 +127,19 @@ export async function redatePmqaReview(tx: Tx, dutyId: string, reviewedOn: Day):
   await pmqaAssessments.change(tx, row, {reviewedOn}, 'pmqa-reviewed')
 }
 
-const draftResetColumns = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
+const draftResetColumns = {
+  state: 'drafting',
+  reviewedOn: null,
+  marks: null,
+  approvedOn: null,
+  submittedOn: null,
+} as const
 
-export async function applyPmqaDecision(tx: Tx, dutyId: string, {state, on, words: text}: ApprovalResult): Promise<void> {
+export async function applyPmqaDecision(
+  tx: Tx,
+  dutyId: string,
+  {state, on, words: text}: ApprovalResult,
+): Promise<void> {
   const {assessment: row} = await loadPmqaYear(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
   if (state === 'approved') await pmqaAssessments.change(tx, row, {state, approvedOn: on}, 'pmqa-approved')
@@ -130,7 +147,12 @@ export async function applyPmqaDecision(tx: Tx, dutyId: string, {state, on, word
 }
 
 /** Returns the assessment to drafting for an amendment. The approved document remains as an earlier edition. */
-export async function amendPmqaAssessment(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
+export async function amendPmqaAssessment(
+  tx: Tx,
+  dutyId: string,
+  version: number | null,
+  reason: string,
+): Promise<void> {
   const {row} = await lockExistingAssessment(tx, dutyId, 'amendment', version)
   await withdrawPaperEntries(tx, {subject: dutySubject, id: dutyId}, reason)
   await withdrawRequest(tx, dutySubject, dutyId)
@@ -161,7 +183,12 @@ type AssessorResultInput = {
   totals?: EnteredTotals | null
 }
 
-export async function recordPmqaAssessorResult(tx: Tx, dutyId: string, version: number | null, input: AssessorResultInput) {
+export async function recordPmqaAssessorResult(
+  tx: Tx,
+  dutyId: string,
+  version: number | null,
+  input: AssessorResultInput,
+) {
   const {row, marks, computed} = await lockExistingAssessment(tx, dutyId, 'assessor', version)
   const {scores, totals = null, ...details} = input
   assertBetween(tx, 'assessedOn', details.assessedOn, row.submittedOn)
@@ -199,7 +226,6 @@ export async function reportPmqaScore(tx: Tx, dutyId: string, version: number | 
   await pmqaAssessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
 }
 
-
 async function lockAssessment(tx: Tx, dutyId: string) {
   const {assessment} = await loadPmqaYear(tx.db, requireOpenDuty(await duties.locked(tx, dutyId, null)))
   if (!assessment) throw notFound()
@@ -234,7 +260,12 @@ export const pmqaApprovalPaperAct: PaperAct = {
   },
 }
 
-type DateCorrectionInput = {firstSubmittedOn: Day | null; submittedOn: Day | null; assessedOn: Day | null; reason: string}
+type DateCorrectionInput = {
+  firstSubmittedOn: Day | null
+  submittedOn: Day | null
+  assessedOn: Day | null
+  reason: string
+}
 
 /**
  * Corrects the submission and assessment dates. A null date undoes that step, except that a null `firstSubmittedOn`

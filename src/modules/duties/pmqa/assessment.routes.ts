@@ -6,35 +6,35 @@ import {offerSigners} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
-import {buildChecklistWarning} from '../list/doubt.ts'
-import {requireDutyYear} from '../year/opened.ts'
+import {buildChecklistWarning} from '../list/warning.ts'
+import {requireDutyYear} from '../year/load.ts'
 import {
   amendPmqaAssessment,
-  correctPmqaDates,
   assignPmqaCategories,
+  correctPmqaDates,
+  type PmqaStep,
   recordPmqaAssessorResult,
   recordPmqaOwnScore,
   recordPmqaSubmission,
   reportPmqaScore,
-  submitPmqaReview,
-  type PmqaStep,
   savePmqaProfile,
+  submitPmqaReview,
 } from './assessment.actions.ts'
 import {
   buildTotalsMismatchQuestions,
-  pmqaAssessorFields,
   categoryOwnerRows,
-  pmqaProfileFields,
+  pmqaAssessorFields,
   pmqaItemScoreRows,
-  toEnteredTotals,
+  pmqaProfileFields,
   pmqaTotalsFields,
   pmqaTotalsFormValues,
+  toEnteredTotals,
   validatePmqaTotals,
 } from './pmqa.fields.ts'
-import {listPmqaIndicators, buildWarningsCallout} from './pmqa.page.ts'
+import {buildWarningsCallout, listPmqaIndicators} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {countStaffByLevel, loadPmqaYear} from './pmqa.store.ts'
-import {hasReachedPmqaStage, pmqaDocumentType, pmqaYearPath, pmqaProfileParts} from './pmqa.ts'
+import {hasReachedPmqaStage, pmqaDocumentType, pmqaProfileParts, pmqaYearPath} from './pmqa.ts'
 import {formatPmqaScore} from './score.ts'
 import type {PmqaTotals} from './score-basis.ts'
 import {buildPmqaDocumentNotes, listPmqaEvidenceWarnings, listPmqaScoringWarnings} from './warnings.ts'
@@ -110,7 +110,10 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     ...stepFormOptions('owners'),
     fields: {owners: categoryOwnerRows([], [])},
     adapt: async ({duty, marks}) => ({
-      owners: categoryOwnerRows(marks.categories, dutyOwnerOptions(await listPossibleItemOwners(deps.db, duty.unitId, deps.clock.today()))),
+      owners: categoryOwnerRows(
+        marks.categories,
+        dutyOwnerOptions(await listPossibleItemOwners(deps.db, duty.unitId, deps.clock.today())),
+      ),
     }),
     values: (year) =>
       Object.fromEntries(year.marks.categories.map((_, at) => [`category-${at + 1}`, findCategoryOwner(year, at + 1)])),

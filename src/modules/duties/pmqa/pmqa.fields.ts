@@ -6,10 +6,10 @@ import {type Message, sumCounts} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {field, type Input, type Option} from '#web'
 import {optionalChoice, optionalText, problemAt} from '#web/fields'
+import type {PmqaCriterion, PmqaYear} from './evaluation.ts'
 import {type PmqaProfile, pmqaProfileParts} from './pmqa.ts'
 import {formatPmqaScore, maxPmqaScore} from './score.ts'
-import {parseEnteredTotals, type EnteredTotals} from './score-basis.ts'
-import type {PmqaCriterion, PmqaYear} from './standing.ts'
+import {type EnteredTotals, parseEnteredTotals} from './score-basis.ts'
 
 export const pmqaProfileFields = Object.fromEntries(
   pmqaProfileParts.map((name) => [name, field.textarea(4000, {optional: name !== 'mission'})]),

@@ -3,21 +3,21 @@
 import {can, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
 import {indicatorPath, listYearlyScoreIndicators} from '#modules/performance'
-import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
+import {decisionPath, findVisibleDecision, listRecordDecisions} from '#services/approvals'
 import {blocksModel} from '#services/live-pages'
 import {formatDay} from '#thai'
-import {dutySubject, type DutyItemTable, dutyItemPath, dutyItemSubject} from '../duty.ts'
-import {listDutyItemSummaries} from '../item/standing.store.ts'
-import {buildDutyItemRows} from '../item/standing.ts'
-import type {ActionLink, DutyKindHooks, DutyItemSection, DutyPageContext, DutySection} from '../work-of-kind.ts'
+import {type DutyItemTable, dutyItemPath, dutyItemSubject, dutySubject} from '../duty.ts'
+import {listDutyItemSummaries} from '../item/summary.store.ts'
+import {buildDutyItemRows} from '../item/summary.ts'
+import type {ActionLink, DutyItemSection, DutyKindHooks, DutyPageContext, DutySection} from '../kind-hooks.ts'
 import {copyPmqaYear} from './answer.actions.ts'
 import {isPmqaStepAllowed, type PmqaStep, pmqaTargetRange} from './assessment.actions.ts'
+import {findGapItemCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
 import {buildPmqaProfileBlocks, buildPmqaScoreTable} from './pmqa.paper.ts'
 import {loadPmqaYear, loadPmqaYearAndPrevious} from './pmqa.store.ts'
-import {pmqaAnswerParts, hasReachedPmqaStage, pmqaItemPath, pmqaYearPath, pmqaStages} from './pmqa.ts'
-import {toIndicatorScore, formatPmqaScore, isLevelBlocked} from './score.ts'
+import {hasReachedPmqaStage, pmqaAnswerParts, pmqaItemPath, pmqaStages, pmqaYearPath} from './pmqa.ts'
+import {formatPmqaScore, isLevelBlocked, toIndicatorScore} from './score.ts'
 import {describeScoreBasis} from './score-basis.ts'
-import {type PmqaCriterion, findGapItemCode, type PmqaYear} from './standing.ts'
 import {describeScoreTableBasis, listPmqaScoringWarnings} from './warnings.ts'
 
 const scoreText = (score: number | undefined) => (score === undefined ? null : formatPmqaScore(score))
@@ -106,7 +106,10 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
     basis: describeScoreTableBasis(now, t),
     isComputed: computed !== null,
     path: buildStageProgress(now, reading),
-    notice: buildWarningsCallout([...listPmqaScoringWarnings(now, t), ...(lacksAssessorTotal ? [t('pmqa.askAssessorTotal')] : [])]),
+    notice: buildWarningsCallout([
+      ...listPmqaScoringWarnings(now, t),
+      ...(lacksAssessorTotal ? [t('pmqa.askAssessorTotal')] : []),
+    ]),
     head: head.slice(1),
     rows: rows.map(([name, ...cells]) => ({name, cells: cells.map((text, at) => ({text, label: head[at + 1]}))})),
     facts: [
@@ -190,7 +193,9 @@ async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): P
       ? (last.assessedItems.get(row.code) ?? last.computed?.items.get(row.code))
       : undefined
   const ties = readJson(criterion.answer?.ties ?? '[]')
-  const actions = now.plan.filter((each) => findGapItemCode(each) === row.code && can(caller.ability, 'read', dutyItemSubject, each))
+  const actions = now.plan.filter(
+    (each) => findGapItemCode(each) === row.code && can(caller.ability, 'read', dutyItemSubject, each),
+  )
   const model = {
     score: scoreText(now.computed?.items.get(row.code)),
     notice: buildWarningsCallout(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),

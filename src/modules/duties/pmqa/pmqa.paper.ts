@@ -6,30 +6,42 @@ import {notFound, readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  documentCell,
-  listRecordDecisions,
-  numericCell,
-  findOfficeHolderName,
-  markAmendment,
   createNameFreezer,
-  formatSignerNameLine,
-  parseFrozenNames,
-  loadOfficeNames,
+  documentCell,
+  findOfficeHolderName,
   formatOfficePosition,
+  formatSignerNameLine,
   listDecisionSteps,
+  listRecordDecisions,
+  loadOfficeNames,
+  markAmendment,
+  numericCell,
+  parseFrozenNames,
   textBlock,
 } from '#services/approvals'
 import {type DocumentTemplate, readSignatureLines, shippedBody} from '#services/documents'
-import {type LivePageBlock, blocksModel, type LivePage} from '#services/live-pages'
+import {blocksModel, type LivePage, type LivePageBlock} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
-import {dutyPath, dutySubject, dutyItemPath} from '../duty.ts'
+import {dutyItemPath, dutyPath, dutySubject} from '../duty.ts'
 import {applyPmqaDecision, redatePmqaReview, reopenPmqaApproval, submitPmqaReview} from './assessment.actions.ts'
-import {loadPmqaYearById, loadPmqaYearAndPrevious} from './pmqa.store.ts'
-import {type PmqaAssessmentTable, pmqaAnswerParts, hasReachedPmqaStage, pmqaPageLimits, pmqaDocumentType, pmqaProfileParts} from './pmqa.ts'
+import type {PmqaCriterion, PmqaYear} from './evaluation.ts'
+import {loadPmqaYearAndPrevious, loadPmqaYearById} from './pmqa.store.ts'
+import {
+  hasReachedPmqaStage,
+  type PmqaAssessmentTable,
+  pmqaAnswerParts,
+  pmqaDocumentType,
+  pmqaPageLimits,
+  pmqaProfileParts,
+} from './pmqa.ts'
 import {findPmqaBand, formatPmqaScore} from './score.ts'
-import {describeScoreBasis, parseEnteredTotals, type PmqaTotals} from './score-basis.ts'
-import type {PmqaCriterion, PmqaYear} from './standing.ts'
-import {describeScoreTableBasis, buildPmqaDocumentNotes, listPmqaEvidenceWarnings, listPmqaScoringWarnings} from './warnings.ts'
+import {describeScoreBasis, type PmqaTotals, parseEnteredTotals} from './score-basis.ts'
+import {
+  buildPmqaDocumentNotes,
+  describeScoreTableBasis,
+  listPmqaEvidenceWarnings,
+  listPmqaScoringWarnings,
+} from './warnings.ts'
 
 const thai = translator('th')
 
@@ -74,7 +86,10 @@ export function buildPmqaScoreTable(now: PmqaYear, last: PmqaYear | undefined, t
 export const pmqaScorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await loadPmqaYearAndPrevious(db, provinceId, fiscalYear)
   if (!now?.final || !hasReachedPmqaStage(now.stage, 'approved')) return null
-  return [{table: buildPmqaScoreTable(now, last, t)}, ...(now.final.origin === 'typed' ? [] : [{text: describeScoreTableBasis(now, t)}])]
+  return [
+    {table: buildPmqaScoreTable(now, last, t)},
+    ...(now.final.origin === 'typed' ? [] : [{text: describeScoreTableBasis(now, t)}]),
+  ]
 }
 
 export function buildPmqaProfileBlocks(row: PmqaAssessmentTable | undefined, t: Translate): LivePageBlock[] {
@@ -134,7 +149,11 @@ function reviewedScoreBlocks(now: PmqaYear): LivePageBlock[] {
   const namesOrigin = !isLegacyReview(now)
   const table = buildPmqaScoreTable({...now, own, assessed: null}, undefined, thai, namesOrigin)
   return [
-    {heading: thai('pmqa.scores'), table, ...(namesOrigin && now.computed && {text: describeScoreBasis(now.basis, thai)})},
+    {
+      heading: thai('pmqa.scores'),
+      table,
+      ...(namesOrigin && now.computed && {text: describeScoreBasis(now.basis, thai)}),
+    },
   ]
 }
 
@@ -143,7 +162,9 @@ const findApprovingStep = async (db: Reader, requestId: string) =>
 
 /** Counts the signed editions by their signatures, because an amendment withdraws the approved request. */
 async function countApprovals(db: Reader, dutyId: string): Promise<string> {
-  const steps = await Array.fromAsync(await listRecordDecisions(db, dutySubject, dutyId), ({id}) => findApprovingStep(db, id))
+  const steps = await Array.fromAsync(await listRecordDecisions(db, dutySubject, dutyId), ({id}) =>
+    findApprovingStep(db, id),
+  )
   return String(steps.filter(Boolean).length)
 }
 
@@ -157,7 +178,10 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const signed = request && (await findApprovingStep(db, request.id))
   const signature: string[] = signed?.signature
     ? readSignatureLines(signed.signature)
-    : [formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)), formatOfficePosition('governor', names)]
+    : [
+        formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
+        formatOfficePosition('governor', names),
+      ]
   const model = {
     title: markAmendment(reportTitle(now), request ? frozen?.amendment : await countApprovals(db, id)),
     crumbs: [],
@@ -225,7 +249,10 @@ export const pmqaApproval: ApprovalKind = {
   async doubt(db, id, t) {
     const standing = await loadPmqaYearById(db, id)
     const doubts = buildPmqaDocumentNotes(standing, t).map((note) => note.text)
-    return [...listPmqaScoringWarnings(standing, t), ...listPmqaEvidenceWarnings(standing, t), ...doubts].join(' · ') || undefined
+    return (
+      [...listPmqaScoringWarnings(standing, t), ...listPmqaEvidenceWarnings(standing, t), ...doubts].join(' · ') ||
+      undefined
+    )
   },
   async requireAuthor(_, db, {ability}, id) {
     const {kind, unitId, closedOn, destroyedOn} = await duties.require(db, ability, id, 'edit')
@@ -246,7 +273,8 @@ export const pmqaApproval: ApprovalKind = {
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
     const {head, rows} = buildPmqaScoreTable(now, last, thai, !isLegacyReview(now))
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? documentCell(each) : numericCell(each)))
-    const lacks = now.incomplete.length > 0 ? [textBlock(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
+    const lacks =
+      now.incomplete.length > 0 ? [textBlock(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
     const unitName = say(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
     const title = markAmendment(reportTitle(now), say('amendment', frozen ? '0' : await countApprovals(db, id)))
     const request = {unitId, unitName, title, amount: null, names: usedNames}

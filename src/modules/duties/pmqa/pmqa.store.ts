@@ -1,13 +1,13 @@
-import {type RecordBatch, type Reader, readBatch, translator, withEvents} from '#core'
+import {type Reader, type RecordBatch, readBatch, translator, withEvents} from '#core'
 import {readJson} from '#lib'
 import {leftService} from '#modules/personnel'
 import {inThaiOrder} from '#thai'
 import {dutyById, findDutyYear} from '../duty.store.ts'
-import {type DutyTable, dutySubject, dutyItemSubject} from '../duty.ts'
+import {type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
+import {evaluatePmqaYear, type PmqaYear} from './evaluation.ts'
 import type {PmqaStaffCount} from './pmqa.ts'
 import {formatPmqaScore} from './score.ts'
 import type {EnteredTotals} from './score-basis.ts'
-import {type PmqaYear, evaluatePmqaYear} from './standing.ts'
 
 const thai = translator('th')
 
@@ -15,7 +15,9 @@ function describeTotals(json: string): string[] {
   const {overall, categories} = readJson<EnteredTotals>(json)
   return [
     formatPmqaScore(overall),
-    ...Object.entries(categories).map(([number, score]) => `${thai('pmqa.category')} ${number}: ${formatPmqaScore(score)}`),
+    ...Object.entries(categories).map(
+      ([number, score]) => `${thai('pmqa.category')} ${number}: ${formatPmqaScore(score)}`,
+    ),
   ]
 }
 
@@ -28,7 +30,9 @@ export const pmqaAssessments = withEvents('pmqaAssessment', {
     ownTotals: describeTotals,
     assessorTotals: describeTotals,
     assessorScores: (json) =>
-      Object.entries(readJson<Record<string, number>>(json)).map(([code, score]) => `${code}: ${formatPmqaScore(score)}`),
+      Object.entries(readJson<Record<string, number>>(json)).map(
+        ([code, score]) => `${code}: ${formatPmqaScore(score)}`,
+      ),
   },
   // Not logged as columns: the event type implies the state, and the actions log the score and indicator as readable
   // text.

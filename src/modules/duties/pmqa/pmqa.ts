@@ -3,7 +3,7 @@
 
 import type {Json} from '#lib'
 import type {Day} from '#thai'
-import {dutyPath, dutyItemPath} from '../duty.ts'
+import {dutyItemPath, dutyPath} from '../duty.ts'
 
 /** The text sections of the organisation profile (ลักษณะสำคัญขององค์การ). Staff counts are stored separately. */
 export const pmqaProfileParts = [
@@ -27,10 +27,19 @@ export type PmqaAnswerTexts = Record<(typeof pmqaAnswerParts)[number], string | 
  * The stages of an assessment, in order. `reviewed` awaits the governor's approval. `plan-running` is never stored: it
  * means `assessed` with an improvement plan.
  */
-export const pmqaStages = ['profile', 'drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'] as const
+export const pmqaStages = [
+  'profile',
+  'drafting',
+  'reviewed',
+  'approved',
+  'submitted',
+  'assessed',
+  'plan-running',
+] as const
 export type PmqaStage = (typeof pmqaStages)[number]
 
-export const hasReachedPmqaStage = (stage: PmqaStage, minStage: PmqaStage): boolean => pmqaStages.indexOf(stage) >= pmqaStages.indexOf(minStage)
+export const hasReachedPmqaStage = (stage: PmqaStage, minStage: PmqaStage): boolean =>
+  pmqaStages.indexOf(stage) >= pmqaStages.indexOf(minStage)
 
 declare module '#core' {
   interface Database {
@@ -39,7 +48,14 @@ declare module '#core' {
   }
 }
 
-type YearRowColumns = {id: string; dutyId: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+type YearRowColumns = {
+  id: string
+  dutyId: string
+  unitId: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
 
 export type PmqaAssessmentTable = YearRowColumns &
   PmqaProfile & {
@@ -98,6 +114,7 @@ export const printedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))
     .reduce(
-      (all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + pmqaPageLimits.indent) / pmqaPageLimits.letters),
+      (all, line) =>
+        all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + pmqaPageLimits.indent) / pmqaPageLimits.letters),
       0,
     )

@@ -2,9 +2,9 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
-import {dutySubject, dutyItemSubject} from '../duty.ts'
+import {dutyItemSubject, dutySubject} from '../duty.ts'
 import {pmqaAssessmentResolvingForm} from '../resolving-forms.ts'
-import {loadPmqaYears, listPmqaDutyIdsByItems, pmqaYearsToEvaluate} from './pmqa.store.ts'
+import {listPmqaDutyIdsByItems, loadPmqaYears, pmqaYearsToEvaluate} from './pmqa.store.ts'
 
 /**
  * The compliance rule subject for PMQA self-assessments. It always uses the current answers, even when checking another

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {DutyTable} from '../duty.ts'
-import {isChecklistUnconfirmed} from '../list/doubt.ts'
+import {isChecklistUnconfirmed} from '../list/warning.ts'
 
 /**
  * The basis of a PMQA score. `typed`: the score is entered by hand. `confirmed`: it is computed from check points that

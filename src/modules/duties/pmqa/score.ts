@@ -34,11 +34,14 @@ export const isLevelBlocked = (levels: readonly PmqaLevel[], counts: readonly Ch
 export const calculatePmqaItemScore = (levels: readonly PmqaLevel[], counts: readonly CheckPointCount[]): ExactScore =>
   sum(
     counts.map(({done, all}, at) =>
-      isLevelBlocked(levels, counts, at) || done === 0 ? exactScore(0) : exactScore((levels[at]?.worth ?? 0) * done, all),
+      isLevelBlocked(levels, counts, at) || done === 0
+        ? exactScore(0)
+        : exactScore((levels[at]?.worth ?? 0) * done, all),
     ),
   )
 
-export const maxPmqaScore = (levels: readonly PmqaLevel[]): number => levels.reduce((all, {worth}) => all + worth * 100, 0)
+export const maxPmqaScore = (levels: readonly PmqaLevel[]): number =>
+  levels.reduce((all, {worth}) => all + worth * 100, 0)
 
 /**
  * Calculates the totals in hundredths. A category's score is the mean of its items, and the overall score is the mean

@@ -1,10 +1,10 @@
 // Warnings for the working group and the signers of a PMQA self-assessment.
 import {type Translate, translator} from '#core'
 import type {DocumentNote} from '#services/documents'
-import {buildChecklistWarningNotes} from '../list/doubt.ts'
+import {buildChecklistWarningNotes} from '../list/warning.ts'
+import type {PmqaYear} from './evaluation.ts'
 import {formatPmqaScore} from './score.ts'
 import {describeScoreBasis} from './score-basis.ts'
-import type {PmqaYear} from './standing.ts'
 
 /** Returns the warnings about the year's list and its scoring. */
 export function listPmqaScoringWarnings({wrong, pastGate}: PmqaYear, t: Translate): string[] {

@@ -1,19 +1,27 @@
 import type {Deps, Reader, ReasonOnlyInput, Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, type Message, notFound} from '#lib'
+import {conflict, invalid, invalidField, type Message, notFound, pluckIds} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup, lockProvince} from '#modules/personnel'
 import {listRecordDecisions} from '#services/approvals'
 import {assertRecordUnused} from '#services/disposal'
 import {archiveIssuedDocument} from '#services/documents'
 import {addYears, fiscalYearStart} from '#thai'
 import {deletePrefilledDutyRows, hasRecordedDutyWork, listRemovedActionCopyIds} from '../disposal/years.store.ts'
-import {duties, dutyById, findDutyYear, listDutyEvidence, dutyItems, listDutyItems, findLastEditedDutyYear} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject, type DutyItemTable, dutyItemSubject} from '../duty.ts'
-import {generateLivePage, dutyEvidenceTemplate} from '../evidence/live.ts'
+import {
+  duties,
+  dutyById,
+  dutyItems,
+  findDutyYear,
+  findLastEditedDutyYear,
+  listDutyEvidence,
+  listDutyItems,
+} from '../duty.store.ts'
+import {type DutyItemTable, type DutyKind, type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
+import {dutyEvidenceTemplate, generateLivePage} from '../evidence/live.ts'
+import {hooksByDutyKind} from '../hooks-by-kind.ts'
 import {requireOpenDuty} from '../item/item.actions.ts'
 import {listPossibleItemOwners} from '../item/owner.store.ts'
 import {applyChecklistChanges, newDutyItemColumns} from '../list/list.actions.ts'
-import {diffChecklist, isOnChecklist, type Checklist, loadChecklist} from '../list/list.ts'
-import {hooksByDutyKind} from '../works.ts'
+import {type Checklist, diffChecklist, isOnChecklist, loadChecklist} from '../list/list.ts'
 import {dutyYearTemplate} from './year.paper.ts'
 
 /**
@@ -27,11 +35,16 @@ async function loadInitialChecklist(deps: Deps, db: Reader, {unitId, kind, fisca
   const {listYear, listSource, listCertainty, listEditedOn, more} = own
   return {
     head: {...file.head, listYear, listSource, listCertainty, listEditedOn, more},
-    items: (await listDutyItems(db, own.id)).filter(isOnChecklist).map((item) => shiftItemByYears(item, fiscalYear - own.fiscalYear)),
+    items: (await listDutyItems(db, own.id))
+      .filter(isOnChecklist)
+      .map((item) => shiftItemByYears(item, fiscalYear - own.fiscalYear)),
   }
 }
 
-function shiftItemByYears({code, position, title, demands, page, yearsBack, more, doneBy, dueOn}: DutyItemTable, years: number) {
+function shiftItemByYears(
+  {code, position, title, demands, page, yearsBack, more, doneBy, dueOn}: DutyItemTable,
+  years: number,
+) {
   return {code, position, title, demands, page, yearsBack, more, doneBy, dueOn: addYears(dueOn, years)}
 }
 
@@ -67,7 +80,9 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
   const rows = [...list.items.map((item) => ({...item, listed: 1})), ...own].map((item) => {
     const {ownerId = null, answer = null} = before.get(item.code) ?? {}
     const day = item.dueOn ?? fiscalYearStart(fiscalYear)
-    const stays = owners.some(({id, officialId}) => id === ownerId && !isAfterLastServiceDay(lastDayOf(officialId, null), day))
+    const stays = owners.some(
+      ({id, officialId}) => id === ownerId && !isAfterLastServiceDay(lastDayOf(officialId, null), day),
+    )
     return {...item, ...newDutyItemColumns(duty), answer, ownerId: stays ? ownerId : null}
   })
   await dutyItems.addAll(tx, rows)
@@ -129,7 +144,8 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
   await hooksByDutyKind[duty.kind]?.closing?.(tx, deps, duty)
   for (const row of await listLivePageEvidence(tx.db, id))
-    if (row.item.state !== 'dropped') await archiveIssuedDocument(tx, deps, dutyEvidenceTemplate, row.id, {on: tx.today})
+    if (row.item.state !== 'dropped')
+      await archiveIssuedDocument(tx, deps, dutyEvidenceTemplate, row.id, {on: tx.today})
   await archiveIssuedDocument(tx, deps, dutyYearTemplate, id, {on: tx.today})
 }
 

@@ -6,7 +6,7 @@ import {formatDay} from '#thai'
 import {dutyById, listDutyEvidence, listDutyItems} from '../duty.store.ts'
 import {dutyPath} from '../duty.ts'
 import {buildDutySheet} from '../evidence/live.ts'
-import {listDutyItemSummaries} from '../item/standing.store.ts'
+import {listDutyItemSummaries} from '../item/summary.store.ts'
 
 export const dutyYearTemplate: DocumentTemplate = {
   name: 'duty-year',
@@ -33,7 +33,9 @@ export const dutyYearTemplate: DocumentTemplate = {
       ])
     const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
     const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
-    const model = await buildDutySheet(deps, db, {unitId, title, fiscalYear, back: dutyPath(id)}, [{table: {head, rows}}])
+    const model = await buildDutySheet(deps, db, {unitId, title, fiscalYear, back: dutyPath(id)}, [
+      {table: {head, rows}},
+    ])
     return {model, named: []}
   },
   unkept: async () => [],

@@ -10,8 +10,8 @@ import {
   callout,
   fact,
   field,
-  pageHead,
   loadRecordPanels,
+  pageHead,
   parseQueryParams,
   type Routes,
   type ShownForm,
@@ -21,20 +21,27 @@ import {
   withdrawalForm,
 } from '#web'
 import {requiredTickedIds} from '#web/fields'
-import {dutyName, listDutyItems, findDutyProvinceId} from '../duty.store.ts'
+import {dutyName, findDutyProvinceId, listDutyItems} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
 import {dutyForms, dutyReasonFields} from '../forms.ts'
+import {hooksByDutyKind} from '../hooks-by-kind.ts'
 import {assignDutyItems} from '../item/item.actions.ts'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
-import {type DutyItemSummary, listDutyItemSummaries} from '../item/standing.store.ts'
-import {isDutyItemUnowned, buildDutyItemRows, countDutyItemsByStatus} from '../item/standing.ts'
-import {buildChecklistWarningNotes, buildChecklistWarning, hasYearlyChecklist} from '../list/doubt.ts'
+import {type DutyItemSummary, listDutyItemSummaries} from '../item/summary.store.ts'
+import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemUnowned} from '../item/summary.ts'
 import {isChecklistFrozen} from '../list/list.actions.ts'
 import {describeChecklistChanges} from '../list/list.page.ts'
-import {diffChecklist, type Checklist, loadChecklist} from '../list/list.ts'
-import {hooksByDutyKind} from '../works.ts'
-import {requireDutyYearOrDestroyed, type DutyYearContext, requireDutyYear, buildDutySectionsModel} from './opened.ts'
-import {closeDuty, dutyWithdrawal, listDutyClosingObstacles, openDuty, reopenDuty, adoptUpdatedChecklist} from './year.actions.ts'
+import {type Checklist, diffChecklist, loadChecklist} from '../list/list.ts'
+import {buildChecklistWarning, buildChecklistWarningNotes, hasYearlyChecklist} from '../list/warning.ts'
+import {buildDutySectionsModel, type DutyYearContext, requireDutyYear, requireDutyYearOrDestroyed} from './load.ts'
+import {
+  adoptUpdatedChecklist,
+  closeDuty,
+  dutyWithdrawal,
+  listDutyClosingObstacles,
+  openDuty,
+  reopenDuty,
+} from './year.actions.ts'
 import {dutyYearTemplate} from './year.paper.ts'
 
 const formLabels = (name: string, t: Translate) => ({
@@ -223,7 +230,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {changed, wrong} = may.keep ? checkForChecklistUpdate(deps, duty) : {changed: false, wrong: null}
   const link = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []
-  const listLinks = [...link(may.keep && !(await isChecklistFrozen(deps.db, duty)), 'workbook'), ...link(may.keep, 'source')]
+  const listLinks = [
+    ...link(may.keep && !(await isChecklistFrozen(deps.db, duty)), 'workbook'),
+    ...link(may.keep, 'source'),
+  ]
   const doubt = hasYearlyChecklist(duty) && !closedOn ? buildChecklistWarning(duty, t) : null
   const links = [
     ...link(changed, 'list', true),

@@ -5,12 +5,20 @@ import {penalties} from '#modules/committee'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
 import type {StepSummary} from '../docket/dossier.ts'
-import {listCurrentSteps, findLastStep} from '../docket/standing.ts'
-import {findPendingAppeal, isLaterStep, isCaseTerminated, findLastBindingRuling, findStepRequiredByRuling, findPenaltyInForce, findPenaltyService} from '../penalty/course.ts'
+import {findLastStep, listCurrentSteps} from '../docket/state.ts'
+import {
+  findLastBindingRuling,
+  findPenaltyInForce,
+  findPenaltyService,
+  findPendingAppeal,
+  findStepRequiredByRuling,
+  isCaseTerminated,
+  isLaterStep,
+} from '../penalty/case-status.ts'
 import {loadPenaltyParameters} from '../penalty/numbers.ts'
 import {listRulingPenaltyChoices} from '../penalty/report.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, possibleStepIf} from '../step/step.ts'
 
 const appealStepDefaults = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
@@ -28,14 +36,16 @@ export function describeFilingTimeliness({lastOn, late}: Partial<FilingTimelines
   return [{label: 'appeal.lastOn', value: {key: `appeal.${key}`, values: {day: lastOn ?? ''}}}]
 }
 
-const isContestable = (now: DocketSnapshot) => findPenaltyInForce(now) !== undefined && !isCaseTerminated(now) && !findStepRequiredByRuling(now)
+const isContestable = (now: DocketSnapshot) =>
+  findPenaltyInForce(now) !== undefined && !isCaseTerminated(now) && !findStepRequiredByRuling(now)
 
 /**
  * Whether the current penalty has been appealed or results from an appeal ruling. An order that implements such a
  * ruling can be contested only in court.
  */
 const wasAppealed = (now: DocketSnapshot) =>
-  isLaterStep(findLastStep(now, 'appealed'), findPenaltyInForce(now)) || (findLastBindingRuling(now)?.by ?? 'superior') !== 'superior'
+  isLaterStep(findLastStep(now, 'appealed'), findPenaltyInForce(now)) ||
+  (findLastBindingRuling(now)?.by ?? 'superior') !== 'superior'
 
 export const appealedStep = defineStepKind({
   ...appealStepDefaults,
@@ -64,7 +74,9 @@ export const appealExtendedStep = defineStepKind({
   details: () => ({}),
   async problems(at) {
     const {extensions: most} = await loadPenaltyParameters(at, at.today)
-    const count = listCurrentSteps(at, 'appeal-extended').filter((step) => isLaterStep(step, findPendingAppeal(at))).length
+    const count = listCurrentSteps(at, 'appeal-extended').filter((step) =>
+      isLaterStep(step, findPendingAppeal(at)),
+    ).length
     return count < most ? [] : [{field: '', message: {key: 'appeal.problem.extended', values: {most}}}]
   },
 })
@@ -80,9 +92,12 @@ export const appealDecidedStep = defineStepKind({
   words: 'optional',
   own: ['onDay', 'letter'],
   asks: (at) => ({
-    by: ask.singleChoice(ask.translatedChoices('appeal.by', findPendingAppeal(at) ? ['commission', 'court'] : ['court']), {
-      first: findPendingAppeal(at) ? 'commission' : 'court',
-    }),
+    by: ask.singleChoice(
+      ask.translatedChoices('appeal.by', findPendingAppeal(at) ? ['commission', 'court'] : ['court']),
+      {
+        first: findPendingAppeal(at) ? 'commission' : 'court',
+      },
+    ),
     outcome: ask.singleChoice(ask.translatedChoices('appeal.outcome', outcomes)),
     penalty: ask.optionalSingleChoice(listRulingPenaltyChoices(at), {help: 'appeal.appeal-decided.penaltyHelp'}),
     ocscAsked: ask.flag(),

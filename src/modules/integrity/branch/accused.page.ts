@@ -4,11 +4,11 @@ import {type ExpectedDeparture, listExpectedDepartures, loadOfficialPositionsOnD
 import {addMonths, type Day} from '#thai'
 import {newStepPath} from '../docket/docket.ts'
 import type {DocketPageContext, DocketSection} from '../docket/section.ts'
-import {listStepsEver, hasAccusedTransferred} from '../docket/standing.ts'
+import {hasAccusedTransferred, listStepsEver} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {loadDisciplineLaw} from '../law.ts'
-import {isDifferentPosition, isCaseAwaitingOutcome} from './accused.ts'
-import {findAntiCorruptionFinding, findAccusedLeavingDate} from './basis.ts'
+import {isCaseAwaitingOutcome, isDifferentPosition} from './accused.ts'
+import {findAccusedLeavingDate, findAntiCorruptionFinding} from './basis.ts'
 
 /** The number of months in advance that an accused's retirement is announced. */
 const retirementNoticeMonths = 6
@@ -19,7 +19,8 @@ const noticeItem = (text: string, href: string | null = null) => ({text, href})
 async function listLimitsAfterLeaving({deps, opened, t}: DocketPageContext, who: AccusedTable, left: Day) {
   if (findAntiCorruptionFinding({...opened, who})) return [noticeItem(t('branch.limit.finding'))]
   const law = await loadDisciplineLaw({deps, db: deps.db})
-  const isAccusedAfter = opened.docket.receivedOn >= left && listStepsEver({...opened, who}, 'inquiry-ordered').length === 0
+  const isAccusedAfter =
+    opened.docket.receivedOn >= left && listStepsEver({...opened, who}, 'inquiry-ordered').length === 0
   const limit = (name: string, years: number, day: Day | null) =>
     day ? [noticeItem(t(`branch.limit.${name}`, {years, day}))] : []
   const facts = {officialLeftOn: left}
@@ -61,11 +62,20 @@ export const accusedChangesSection: DocketSection = async (reading) => {
   const watched = opened.accused.filter((who) => {
     const whose = {...opened, who}
     const isOrdered = listStepsEver(whose, 'suspended', 'penalty-ordered').length > 0
-    return who.officialId && isCaseAwaitingOutcome(whose) && !isOrdered && findAccusedLeavingDate(whose) === null && !hasAccusedTransferred(whose)
+    return (
+      who.officialId &&
+      isCaseAwaitingOutcome(whose) &&
+      !isOrdered &&
+      findAccusedLeavingDate(whose) === null &&
+      !hasAccusedTransferred(whose)
+    )
   })
   if (!opened.allowed.edit || watched.length === 0) return null
   const ids = watched.map(({officialId}) => officialId ?? '')
-  const [posts, leavings] = await Promise.all([loadOfficialPositionsOnDate(deps.db, ids, today), listExpectedDepartures(deps.db, ids, today)])
+  const [posts, leavings] = await Promise.all([
+    loadOfficialPositionsOnDate(deps.db, ids, today),
+    listExpectedDepartures(deps.db, ids, today),
+  ])
   const notices = []
   for (const who of watched) {
     const isThisAccused = ({officialId}: {officialId: string}) => officialId === who.officialId
@@ -73,7 +83,9 @@ export const accusedChangesSection: DocketSection = async (reading) => {
     const leaving = leavings.find(isThisAccused)
     if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, retirementNoticeMonths)))
       notices.push(await leavingNotice(reading, who, leaving))
-    const stated = listStepsEver({...opened, who}, 'post-stated', 'accused-moved').flatMap(({details}) => details.before ?? [])
+    const stated = listStepsEver({...opened, who}, 'post-stated', 'accused-moved').flatMap(
+      ({details}) => details.before ?? [],
+    )
     if (post && [who, ...stated].every((known) => isDifferentPosition(known, post)))
       notices.push({
         title: t('branch.news.moved', {name: who.name}),

@@ -3,19 +3,21 @@
 import {listExpectedDepartures, loadOfficialPositionsOnDate} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {alertUnsignedEnding} from '../docket/oversight.ts'
-import {isUndecidedCase, isAwaitingScreening, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {formatDisciplinaryAuthority} from '../power/commander.ts'
-import {syncAccusedPost, buildPostQuestions, postFromInput, pickPostDetails} from '../power/post.ts'
+import {buildPostQuestions, pickPostDetails, postFromInput, syncAccusedPost} from '../power/post.ts'
 import {findDisciplinaryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
 import {findAccusedLeavingDate} from './basis.ts'
 
 export function isCaseAwaitingOutcome(now: Omit<DocketSnapshot, 'today'>): boolean {
   const state = deriveProceedingsState(now)
-  return now.docket.kind === 'complaint' && (isAwaitingScreening(state) || isUndecidedCase(state) || state === 'to-send-on')
+  return (
+    now.docket.kind === 'complaint' && (isAwaitingScreening(state) || isUndecidedCase(state) || state === 'to-send-on')
+  )
 }
 
 const statusStepDefaults = {
@@ -59,7 +61,12 @@ export const accusedMovedStep = defineStepKind({
     const {before, now} = await loadPositionChange(at)
     const post = postFromInput(input, [now, before], refuse)
     const stillOurs = findDisciplinaryAuthority(post).holder === 'governor'
-    return {commander: (!stillOurs && input.commander) || formatDisciplinaryAuthority(post, thai), stillOurs, before, post}
+    return {
+      commander: (!stillOurs && input.commander) || formatDisciplinaryAuthority(post, thai),
+      stillOurs,
+      before,
+      post,
+    }
   },
   says: ({who}, {details}, answers) => [
     {label: 'branch.accused-moved.before', value: formatNameWithPost({...(who as AccusedTable), name: ''})},
@@ -80,7 +87,9 @@ export const accusedLeftStep = defineStepKind({
     )
     return {
       onDay: ask.day({first: known?.on ? formatDay(known.on, 'th', 'numeric') : ''}),
-      how: ask.singleChoice(ask.translatedChoices('branch.how', ['resigned', 'retired', 'other']), {first: known?.how ?? ''}),
+      how: ask.singleChoice(ask.translatedChoices('branch.how', ['resigned', 'retired', 'other']), {
+        first: known?.how ?? '',
+      }),
     }
   },
   details: (_at, {how}) => ({how}),

@@ -3,7 +3,13 @@
 import type {Day} from '#thai'
 import type {AntiCorruptionFindingSource, InquiryOpinion} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsEver, findLastStep, deriveProceedingsState, listApplicableSteps, type ProceedingsView} from '../docket/standing.ts'
+import {
+  deriveProceedingsState,
+  findLastStep,
+  listApplicableSteps,
+  listStepsEver,
+  type ProceedingsView,
+} from '../docket/state.ts'
 
 export type ProceedingsBasis = 'inquiry' | 'manifest' | AntiCorruptionFindingSource
 
@@ -11,7 +17,8 @@ export type ProceedingsBasis = 'inquiry' | 'manifest' | AntiCorruptionFindingSou
  * Returns the latest finding of ป.ป.ช. (NACC) or ป.ป.ท. (PACC) against the accused. It remains binding even if the
  * proceedings restart.
  */
-export const findAntiCorruptionFinding = (whose: ProceedingsView): DocketStep<'finding-received'> | undefined => listStepsEver(whose, 'finding-received').at(-1)
+export const findAntiCorruptionFinding = (whose: ProceedingsView): DocketStep<'finding-received'> | undefined =>
+  listStepsEver(whose, 'finding-received').at(-1)
 
 export const determineProceedingsBasis = (whose: ProceedingsView): ProceedingsBasis =>
   findAntiCorruptionFinding(whose)?.details.finder ??
@@ -53,14 +60,16 @@ export const isCorruptionCase = (whose: ProceedingsView): boolean =>
  * Returns the date on which the accused left the service other than by a disciplinary order, or null if still in
  * service.
  */
-export const findAccusedLeavingDate = (whose: ProceedingsView): Day | null => listStepsEver(whose, 'accused-left').at(-1)?.onDay ?? null
+export const findAccusedLeavingDate = (whose: ProceedingsView): Day | null =>
+  listStepsEver(whose, 'accused-left').at(-1)?.onDay ?? null
 
 /**
  * Whether the order requires a resolution of the civil service sub-commission (อ.ก.พ.). Once the case has been referred
  * there, it always does.
  */
 export const needsSubcommissionResolution = (whose: ProceedingsView): boolean =>
-  determineProceedingsBasis(whose) !== 'nacc-unusual-wealth' && (isSeriousOffence(whose) || findLastStep(whose, 'resolved') !== undefined)
+  determineProceedingsBasis(whose) !== 'nacc-unusual-wealth' &&
+  (isSeriousOffence(whose) || findLastStep(whose, 'resolved') !== undefined)
 
 export const awaitsFindingReview = (whose: ProceedingsView): boolean =>
   findLastStep(whose, 'finding-received', 'review-asked', 'review-answered')?.kind === 'review-asked'

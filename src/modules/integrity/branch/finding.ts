@@ -5,23 +5,24 @@
 import {loadRuleDeadlines} from '#modules/compliance'
 import {linesToBlocks} from '#services/approvals'
 import {addDays, daysBetween, formatDay} from '#thai'
-import {civilServiceAct, antiCorruptionAct} from '../acts.ts'
+import {antiCorruptionAct, civilServiceAct} from '../acts.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {alertUnsignedEnding} from '../docket/oversight.ts'
-import {isUndecidedCase, isAwaitingScreening, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
-import {validateWitnessAnonymity} from '../inquiry/unnamed.ts'
+import {deriveProceedingsState, findLastStep, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
+import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
-import {isOutsideGovernorAuthority, findDisciplinaryAuthority} from '../power/power.ts'
+import {findDisciplinaryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {awaitsFindingReview, findAntiCorruptionFinding, isSeriousOffence, findAccusedLeavingDate} from './basis.ts'
+import {awaitsFindingReview, findAccusedLeavingDate, findAntiCorruptionFinding, isSeriousOffence} from './basis.ts'
 
 const isFromAntiCorruptionBody = ({docket}: DocketSnapshot) => docket.channel === 'nacc' || docket.channel === 'pacc'
-const latestFindingStep = (now: DocketSnapshot) => findLastStep(now, 'finding-received', 'review-asked', 'review-answered')
+const latestFindingStep = (now: DocketSnapshot) =>
+  findLastStep(now, 'finding-received', 'review-asked', 'review-answered')
 
 export const findingReceivedStep = defineStepKind({
   kind: 'finding-received',
@@ -31,10 +32,14 @@ export const findingReceivedStep = defineStepKind({
   when(now) {
     const state = deriveProceedingsState(now)
     if (now.docket.kind !== 'complaint' || !now.who || isOutsideGovernorAuthority(now.who)) return false
-    if (isAwaitingScreening(state)) return isFromAntiCorruptionBody(now) && findDisciplinaryAuthority(now.who).holder ? 'next' : 'possible'
-    if (state === 'handed-over') return possibleStepIf(findLastStep(now, 'sent-on')?.details.route === 'anti-corruption')
+    if (isAwaitingScreening(state))
+      return isFromAntiCorruptionBody(now) && findDisciplinaryAuthority(now.who).holder ? 'next' : 'possible'
+    if (state === 'handed-over')
+      return possibleStepIf(findLastStep(now, 'sent-on')?.details.route === 'anti-corruption')
     // A second finding is allowed after a review was requested, because the review may produce a new finding.
-    return possibleStepIf(isUndecidedCase(state) && (!findAntiCorruptionFinding(now) || latestFindingStep(now)?.kind === 'review-asked'))
+    return possibleStepIf(
+      isUndecidedCase(state) && (!findAntiCorruptionFinding(now) || latestFindingStep(now)?.kind === 'review-asked'),
+    )
   },
   letter: 'required',
   words: 'required',
@@ -160,7 +165,10 @@ export const manifestOffenceStep = defineStepKind({
   asks: (at) =>
     ({
       ground: ask.singleChoice(
-        ask.translatedChoices('branch.ground', isSeriousOffence(at) ? ['absence', 'sentence', 'confession'] : ['confession']),
+        ask.translatedChoices(
+          'branch.ground',
+          isSeriousOffence(at) ? ['absence', 'sentence', 'confession'] : ['confession'],
+        ),
       ),
       ...(isSeriousOffence(at) && {
         absentFrom: ask.optionalDay({help: 'branch.manifest.absentFromHelp'}),
@@ -176,7 +184,8 @@ export const manifestOffenceStep = defineStepKind({
       matter: ask.StepQuestion<string | null>
     },
   async details(at, {ground, absentFrom, neverBack, matter}, refuse) {
-    for (const {field, message} of validateWitnessAnonymity(at, {matter}, true)) refuse(field, message.key, message.values)
+    for (const {field, message} of validateWitnessAnonymity(at, {matter}, true))
+      refuse(field, message.key, message.values)
     const stated = {ground, ...(matter && {matter})}
     if (ground !== 'absence') return stated
     if (!neverBack) refuse('neverBack', 'branch.problem.cameBack')

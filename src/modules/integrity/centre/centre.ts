@@ -12,13 +12,13 @@ import {hashComplaint} from '../complaint/letter.ts'
 import {buildHandoverStep} from '../complaint/taken-over.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
 import {createDocket} from '../docket/docket.actions.ts'
-import {type ComplaintCategory, type CaseManagerRole, docketSubject, docketStepSubject} from '../docket/docket.ts'
-import {addDocketBar, refreshDocketAccess, isBlockedByDocketBar} from '../docket/guard.ts'
+import {type CaseManagerRole, type ComplaintCategory, docketStepSubject, docketSubject} from '../docket/docket.ts'
+import {addDocketBar, isBlockedByDocketBar, refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import type {PersonReference} from '../docket/tables.ts'
 import {buildComplaintFacts} from '../rule-subject/facts.ts'
 import {thai} from '../step/paper.ts'
-import {type NewStep, buildStepContext, writeStep} from '../step/step-write.ts'
+import {buildStepContext, type NewStep, writeStep} from '../step/step-write.ts'
 import {listStepsForCentre} from './centre.store.ts'
 
 /**
@@ -81,7 +81,8 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
   const others = handover.barred.filter((person) => !bars.some((bar) => isBlockedByDocketBar(bar, person)))
   for (const person of others) await addDocketBar(tx, docket, person, 'named')
   if (others.length > 0) await refreshDocketAccess(tx, docket.id)
-  const write = async (step: NewStep) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, docket.id)), step)
+  const write = async (step: NewStep) =>
+    writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, docket.id)), step)
   await write(buildHandoverStep(docket, {centreOn, toldOn, handedBy: tx.actor.name, takenBy: dottedLine}))
   const letterHash = hashComplaint(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
@@ -97,7 +98,8 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
     for (const text of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(text)})
     await importHandoverFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
-    for await (const file of matter.sealedFiles) await sealComplainantUploads(tx, deps.keys, id, [{...file, isClean: false}])
+    for await (const file of matter.sealedFiles)
+      await sealComplainantUploads(tx, deps.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
@@ -110,13 +112,20 @@ async function releaseReceiptCode(tx: Tx, unitId: string, receiptHash: string): 
 
 type FileTarget = {docketId: string; unitId: string; complainantId: string}
 
-async function importHandoverFiles(tx: Tx, {keys}: Deps, place: FileTarget, files: HandedOverMatter['files']): Promise<void> {
+async function importHandoverFiles(
+  tx: Tx,
+  {keys}: Deps,
+  place: FileTarget,
+  files: HandedOverMatter['files'],
+): Promise<void> {
   const {docketId, unitId, complainantId} = place
   let count = 0
   for await (const upload of files) {
     const [file] = (await cleanUploads([upload])) as [CleanedUpload]
     count += 1
-    const open = await sealComplainantUploads(tx, keys, complainantId, [{...file, name: file.name.replace('1', `${count}`)}])
+    const open = await sealComplainantUploads(tx, keys, complainantId, [
+      {...file, name: file.name.replace('1', `${count}`)},
+    ])
     await attachUploads(tx, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})
   }
 }

@@ -7,9 +7,22 @@ import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
 import type {DocketSection} from '../docket/section.ts'
 import {type DisciplineParameterName, disciplineParameters, loadDisciplineLaw} from '../law.ts'
-import {type DocketDeadline, type DocketDeadlineState, isLimitInYears, isDeadlineOpen, type DeadlineOwner, type DeadlineTiming, calculateDeadlineTiming} from './clock.ts'
+import {
+  calculateDeadlineTiming,
+  type DeadlineOwner,
+  type DeadlineTiming,
+  type DocketDeadline,
+  type DocketDeadlineState,
+  isDeadlineOpen,
+  isLimitInYears,
+} from './clock.ts'
 import {listDocketDeadlines} from './clocks.ts'
-import {docketDeadlinesAnchor, findDeadlineStep, type DeadlineStepLink, type DocketWithDeadlines} from './ticking.ts'
+import {
+  type DeadlineStepLink,
+  type DocketWithDeadlines,
+  docketDeadlinesAnchor,
+  findDeadlineStep,
+} from './unmet-deadlines.ts'
 
 export async function loadDeadlineDisplayContext(deps: Deps, lang: Lang, t: Translate) {
   const [calendar, sourceOf] = await Promise.all([holidayCalendar(deps.db), parameterSourceLookup(deps)])
@@ -37,7 +50,11 @@ function deadlineBadge({metOn}: DocketDeadline, {state, lastDay}: DeadlineTiming
   return {tone, label: t(`deadline.state.${text}`, {days, day: metOn ?? lastDay})}
 }
 
-function holidayText({dueOn}: DocketDeadline, {holiday, state}: DeadlineTiming, {calendar, lang, t}: DisplayContext): string | null {
+function holidayText(
+  {dueOn}: DocketDeadline,
+  {holiday, state}: DeadlineTiming,
+  {calendar, lang, t}: DisplayContext,
+): string | null {
   const name = (lang === 'th' && calendar.holiday(dueOn)) || t('deadline.holiday.any')
   const text = holiday === 'stays' && state !== 'running' ? 'stayed' : holiday
   return text && t(`deadline.holiday.${text}`, {day: dueOn, name})
@@ -49,11 +66,20 @@ function describeSource(number: DisciplineParameterName, count: number, {sourceO
   return {href, words: t(isOwn ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 
-function buildDeadlineModel(clock: DocketDeadline, timing: DeadlineTiming, link: DeadlineStepLink | null, display: DisplayContext) {
+function buildDeadlineModel(
+  clock: DocketDeadline,
+  timing: DeadlineTiming,
+  link: DeadlineStepLink | null,
+  display: DisplayContext,
+) {
   const {name, whose, from, number, count, addedDays, metOn} = clock
   const {lastDay, holiday, state} = timing
   const {t} = display
-  const counted = t(`deadline.${isLimitInYears(number) ? 'years' : 'days'}`, {count, what: t(`deadline.${name}.from`), from})
+  const counted = t(`deadline.${isLimitInYears(number) ? 'years' : 'days'}`, {
+    count,
+    what: t(`deadline.${name}.from`),
+    from,
+  })
   return {
     name,
     label: t(`deadline.${name}.name`),
@@ -76,7 +102,10 @@ function buildDeadlineModel(clock: DocketDeadline, timing: DeadlineTiming, link:
 }
 
 export const docketDeadlineSection: DocketSection = async ({deps, opened, lang, t}) => {
-  const [law, display] = await Promise.all([loadDisciplineLaw({deps, db: deps.db}), loadDeadlineDisplayContext(deps, lang, t)])
+  const [law, display] = await Promise.all([
+    loadDisciplineLaw({deps, db: deps.db}),
+    loadDeadlineDisplayContext(deps, lang, t),
+  ])
   const {calendar, today} = display
   const clocks = listDocketDeadlines(opened, law, today).map((clock) => {
     const link = clock.metOn === null ? findDeadlineStep(opened, clock, today) : null
@@ -98,20 +127,32 @@ export const docketDeadlineSection: DocketSection = async ({deps, opened, lang, 
 export const deadlinePageSize = 100
 
 /** Builds one page of open deadlines, grouped by due date. The page may be printed, so it contains no names. */
-export function groupDeadlinesByDate(watched: DocketWithDeadlines[], params: {whose: DeadlineOwner | null; skip: number}, display: DisplayContext) {
+export function groupDeadlinesByDate(
+  watched: DocketWithDeadlines[],
+  params: {whose: DeadlineOwner | null; skip: number},
+  display: DisplayContext,
+) {
   const {calendar, today, t} = display
   const open = watched
     .flatMap(({docket, clocks}) =>
       clocks.map((each) => ({docket, ...each, timing: calculateDeadlineTiming(each.clock, calendar, today)})),
     )
     .filter(({clock, timing}) => isDeadlineOpen(timing.state) && (params.whose ?? clock.whose) === clock.whose)
-    .sort((one, other) => compareStrings(one.timing.lastDay, other.timing.lastDay) || compareStrings(one.docket.id, other.docket.id))
-  const items = open.slice(params.skip, params.skip + deadlinePageSize).map(({docket, clock, timing, way: link, place}) => ({
-    ...buildDeadlineModel(clock, timing, link && docket[link.by] === 1 ? link : null, display),
-    reference: docket.reference,
-    about: t(place === null ? 'deadline.about' : 'deadline.aboutOne', {reference: docket.reference, place: place ?? 0}),
-    href: docketDeadlinesAnchor(docket.id),
-  }))
+    .sort(
+      (one, other) =>
+        compareStrings(one.timing.lastDay, other.timing.lastDay) || compareStrings(one.docket.id, other.docket.id),
+    )
+  const items = open
+    .slice(params.skip, params.skip + deadlinePageSize)
+    .map(({docket, clock, timing, way: link, place}) => ({
+      ...buildDeadlineModel(clock, timing, link && docket[link.by] === 1 ? link : null, display),
+      reference: docket.reference,
+      about: t(place === null ? 'deadline.about' : 'deadline.aboutOne', {
+        reference: docket.reference,
+        place: place ?? 0,
+      }),
+      href: docketDeadlinesAnchor(docket.id),
+    }))
   const days = [...Map.groupBy(items, ({lastDay}) => lastDay)].map(([day, clocks]) => ({
     day,
     label: dayText(day, display),

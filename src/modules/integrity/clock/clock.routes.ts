@@ -1,14 +1,18 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pageHead, buildPager, type Routes, translatorFor, withQuery} from '#web'
-import {docketTabs, canListDockets} from '../docket/tabs.ts'
-import {groupDeadlinesByDate, deadlinePageSize, loadDeadlineDisplayContext} from './clock.page.ts'
-import {docketDeadlinesPath, deadlineOwners} from './clock.ts'
-import {listDocketsWithDeadlines} from './ticking.ts'
+import {buildPager, type Ctx, pageHead, type Routes, translatorFor, withQuery} from '#web'
+import {canListDockets, docketTabs} from '../docket/tabs.ts'
+import {deadlinePageSize, groupDeadlinesByDate, loadDeadlineDisplayContext} from './clock.page.ts'
+import {deadlineOwners, docketDeadlinesPath} from './clock.ts'
+import {listDocketsWithDeadlines} from './unmet-deadlines.ts'
 
 export function docketDeadlineRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: docketDeadlinesPath, view: 'integrity/clock/index', page: (ctx) => loadDeadlinesPage(ctx, deps)})
+  listRoutes(router, deps, {
+    path: docketDeadlinesPath,
+    view: 'integrity/clock/index',
+    page: (ctx) => loadDeadlinesPage(ctx, deps),
+  })
 }
 
 async function loadDeadlinesPage(ctx: Ctx, deps: Deps) {
@@ -17,7 +21,10 @@ async function loadDeadlinesPage(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const whose = deadlineOwners.find((each) => each === ctx.query.whose) ?? null
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
-  const [watched, wording] = await Promise.all([listDocketsWithDeadlines(deps, caller), loadDeadlineDisplayContext(deps, lang, t)])
+  const [watched, wording] = await Promise.all([
+    listDocketsWithDeadlines(deps, caller),
+    loadDeadlineDisplayContext(deps, lang, t),
+  ])
   const found = groupDeadlinesByDate(watched, {whose, skip: (page - 1) * deadlinePageSize}, wording)
   const next = found.total > page * deadlinePageSize ? withQuery(docketDeadlinesPath, {whose, page: page + 1}) : null
   return {

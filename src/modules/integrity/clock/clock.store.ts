@@ -5,23 +5,25 @@ import {type DocketAction, docketAccessCondition} from '../docket/access.store.t
 import {docketSubject} from '../docket/docket.ts'
 import type {DocketDutyTable} from '../docket/tables.ts'
 
-const activeDocketsQuery = cachedQuery((db: Reader, {since, ...rows}: Record<DocketAction | 'duties', SqlCondition> & {since: Day}) => {
-  const can = (action: DocketAction) => sql<number>`case when ${rows[action]} then 1 else 0 end`
-  const has = (duty: DocketDutyTable['duty']) =>
-    sql<number>`case when docket.id in (select docket_id from docket_duty
+const activeDocketsQuery = cachedQuery(
+  (db: Reader, {since, ...rows}: Record<DocketAction | 'duties', SqlCondition> & {since: Day}) => {
+    const can = (action: DocketAction) => sql<number>`case when ${rows[action]} then 1 else 0 end`
+    const has = (duty: DocketDutyTable['duty']) =>
+      sql<number>`case when docket.id in (select docket_id from docket_duty
       where duty = ${duty} and ${rows.duties}) then 1 else 0 end`
-  return db
-    .selectFrom('docket')
-    .where(rows.read)
-    .select(['docket.id', 'docket.reference', 'docket.state', 'docket.closedOn'])
-    .select([can('assign').as('assign'), can('edit').as('edit'), can('inquire').as('inquire')])
-    .select([has('officer').as('officer'), has('investigator').as('investigator')])
-    .select(
-      sql<number | string>`(select count(*) from event where subject = ${docketSubject} and subject_id = docket.id)
+    return db
+      .selectFrom('docket')
+      .where(rows.read)
+      .select(['docket.id', 'docket.reference', 'docket.state', 'docket.closedOn'])
+      .select([can('assign').as('assign'), can('edit').as('edit'), can('inquire').as('inquire')])
+      .select([has('officer').as('officer'), has('investigator').as('investigator')])
+      .select(
+        sql<number | string>`(select count(*) from event where subject = ${docketSubject} and subject_id = docket.id)
         + (select count(*) from office_parameter)`.as('changes'),
-    )
-    .where((where) => where.or([where('docket.closedOn', 'is', null), where('docket.closedOn', '>=', since)]))
-})
+      )
+      .where((where) => where.or([where('docket.closedOn', 'is', null), where('docket.closedOn', '>=', since)]))
+  },
+)
 
 /**
  * Lists the dockets that the user may read and that were not closed before `since`, with the user's permissions and

@@ -2,7 +2,7 @@
 import type {Facts} from '#core/rules'
 import {addDays, type Calendar, type Day, firstWorkingDay, isWorkingDay} from '#thai'
 import type {DocketStepName} from '../docket/details.ts'
-import {isRuleBasedDeadline, type DisciplineLaw, type DisciplineParameterName} from '../law.ts'
+import {type DisciplineLaw, type DisciplineParameterName, isRuleBasedDeadline} from '../law.ts'
 
 export const docketDeadlinesPath = '/integrity/clocks'
 
@@ -25,7 +25,11 @@ type DeadlineKind = {
   after?: 'lapses'
 }
 
-const officeDeadline = (number: DisciplineParameterName, ...steps: DocketStepName[]): DeadlineKind => ({whose: 'office', number, steps})
+const officeDeadline = (number: DisciplineParameterName, ...steps: DocketStepName[]): DeadlineKind => ({
+  whose: 'office',
+  number,
+  steps,
+})
 const committeeDeadline = (number: DisciplineParameterName, ...steps: DocketStepName[]): DeadlineKind => ({
   whose: 'committee',
   number,
@@ -96,10 +100,18 @@ export const isLimitInYears = (number: DisciplineParameterName | null): boolean 
  * replaces the facts passed to the rule; a rule with several stages returns an earlier stage's due date if the later
  * stages have not begun.
  */
-type DeadlineOverrides = Partial<Pick<DocketDeadline, 'whose' | 'number' | 'count' | 'addedDays'>> & {lawOn?: Day | null; facts?: Facts}
+type DeadlineOverrides = Partial<Pick<DocketDeadline, 'whose' | 'number' | 'count' | 'addedDays'>> & {
+  lawOn?: Day | null
+  facts?: Facts
+}
 
 /** Starts a deadline, or returns an empty list if there is no start date yet. */
-export type StartDeadline = (name: DocketDeadlineName, from: Day | null | undefined, metOn: Day | null, other?: DeadlineOverrides) => DocketDeadline[]
+export type StartDeadline = (
+  name: DocketDeadlineName,
+  from: Day | null | undefined,
+  metOn: Day | null,
+  other?: DeadlineOverrides,
+) => DocketDeadline[]
 
 /**
  * Creates the function that starts deadlines for a docket or one accused. The first day is not counted (s.64 of the

@@ -1,22 +1,22 @@
 // Derives a docket's deadlines from the same facts and rules that the compliance checks use.
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
-import {listCurrentSteps, listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
-import {findCurrentInquiry, listMemberObjections, filterStepsByKind} from '../inquiry/members.ts'
+import {findLastStep, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import type {DisciplineLaw} from '../law.ts'
-import {findPenaltyInForce} from '../penalty/course.ts'
-import {type CaseFacts, buildDisciplinaryCaseFacts, findSeriousInquiryOrder} from '../rule-subject/case-facts.ts'
+import {findPenaltyInForce} from '../penalty/case-status.ts'
+import {buildDisciplinaryCaseFacts, type CaseFacts, findSeriousInquiryOrder} from '../rule-subject/case-facts.ts'
 import {
-  listStepsAfter,
   buildAppealFacts,
   buildComplaintFacts,
-  getStepDate,
   buildGrievanceRuleFacts,
-  findPenaltyServiceDate,
   buildPenaltyFacts,
+  findPenaltyServiceDate,
   getActiveProceedings,
+  getStepDate,
+  listStepsAfter,
 } from '../rule-subject/facts.ts'
-import {type DocketDeadline, type StartDeadline, createDeadlineStarter} from './clock.ts'
+import {createDeadlineStarter, type DocketDeadline, type StartDeadline} from './clock.ts'
 
 /** Lists all deadlines started in a docket's current proceedings, including those already met, by due date. */
 export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): DocketDeadline[] {
@@ -30,9 +30,16 @@ export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today:
     const whose = getActiveProceedings(dossier, who)
     const facts = buildDisciplinaryCaseFacts(dossier, whose, today)
     const on = {dossier, whose, law, today, facts, start: createDeadlineStarter(law, today, who.id, facts)}
-    return [minorCaseDeadlines, inquiryDeadlines, objectionDeadlines, chargeDeadlines, findingDeadlines, suspensionAndLeavingDeadlines, decisionDeadlines, appealDeadlines].flatMap(
-      (of) => of(on),
-    )
+    return [
+      minorCaseDeadlines,
+      inquiryDeadlines,
+      objectionDeadlines,
+      chargeDeadlines,
+      findingDeadlines,
+      suspensionAndLeavingDeadlines,
+      decisionDeadlines,
+      appealDeadlines,
+    ].flatMap((of) => of(on))
   })
   const once = new Map(ofAccused.map((clock) => [JSON.stringify(clock), clock]))
   return [...complaintDeadlines(dossier, law, today), ...once.values()].sort((one, other) =>
@@ -54,7 +61,14 @@ function complaintDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): D
   ]
 }
 
-type DeadlineContext = {dossier: Dossier; whose: ProceedingsView; facts: CaseFacts; start: StartDeadline; law: DisciplineLaw; today: Day}
+type DeadlineContext = {
+  dossier: Dossier
+  whose: ProceedingsView
+  facts: CaseFacts
+  start: StartDeadline
+  law: DisciplineLaw
+  today: Day
+}
 
 const isOwnProceeding = ({basis}: CaseFacts) => basis === 'inquiry' || basis === 'manifest'
 
@@ -145,7 +159,11 @@ function suspensionAndLeavingDeadlines({dossier, whose, facts, start, law}: Dead
   const order = buildPenaltyFacts(dossier, whose)
   const isAccusedLater = facts.serious && facts.basis === 'inquiry' && accusedOn !== null && accusedOn > leftOn
   return [
-    ...start('inquireAfterLeaving', isAccusedLater && !findLastStep(whose, 'anew') ? leftOn : null, getStepDate(findSeriousInquiryOrder(whose))),
+    ...start(
+      'inquireAfterLeaving',
+      isAccusedLater && !findLastStep(whose, 'anew') ? leftOn : null,
+      getStepDate(findSeriousInquiryOrder(whose)),
+    ),
     ...start(
       'punishAfterLeaving',
       isOwnProceeding(facts) && !order.followsEarlierOrder ? order.officialLeftOn : null,

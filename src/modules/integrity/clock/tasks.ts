@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
 import type {ActiveDocket} from './clock.store.ts'
 import {type DocketDeadline, docketDeadlineState, docketDeadlinesPath, isDeadlineOpen} from './clock.ts'
-import {type DocketWithDeadlines, listDocketsWithDeadlines} from './ticking.ts'
+import {type DocketWithDeadlines, listDocketsWithDeadlines} from './unmet-deadlines.ts'
 
 /**
  * The maximum number of docket tasks listed individually. The rest are counted, with a link to the list of deadlines.
@@ -22,7 +22,8 @@ const isObligation = (clock: DocketDeadline, today: Day) =>
   clock.name !== 'askReview' &&
   isDeadlineOpen(docketDeadlineState(clock, clock.dueOn, today))
 
-const isUserResponsible = ({edit, investigator}: ActiveDocket, {whose}: DocketDeadline) => (whose === 'committee' ? investigator : edit) === 1
+const isUserResponsible = ({edit, investigator}: ActiveDocket, {whose}: DocketDeadline) =>
+  (whose === 'committee' ? investigator : edit) === 1
 
 /**
  * Whether a deadline is a task for this user. Users who can edit a docket must also chase its committee's overdue
@@ -39,9 +40,12 @@ function buildDocketTasks(dockets: DocketWithDeadlines[], today: Day): Task[] {
     const alike = Map.groupBy(own, ({clock}) => `${clock.name} ${clock.dueOn}`)
     if (alike.size > 0)
       return [...alike.values()].flatMap((some) =>
-        some
-          .slice(-1)
-          .map(({clock}) => ({...buildTaskLabels(docket, clock), href, dueOn: clock.dueOn, ...findTaskForm(docket, some)})),
+        some.slice(-1).map(({clock}) => ({
+          ...buildTaskLabels(docket, clock),
+          href,
+          dueOn: clock.dueOn,
+          ...findTaskForm(docket, some),
+        })),
       )
     const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
     const about = {key: 'deadline.aboutState', values: {reference, state}}
@@ -58,7 +62,9 @@ function buildDocketTasks(dockets: DocketWithDeadlines[], today: Day): Task[] {
  */
 function findTaskForm(docket: ActiveDocket, clocks: DocketWithDeadlines['clocks']): Pick<Task, 'form'> {
   const [form, ...others] = new Set(
-    clocks.map(({clock, way}) => (way?.isOnly && docket[way.by] === 1 && isUserResponsible(docket, clock) ? way.href : null)),
+    clocks.map(({clock, way}) =>
+      way?.isOnly && docket[way.by] === 1 && isUserResponsible(docket, clock) ? way.href : null,
+    ),
   )
   return form && others.length === 0 ? {form} : {}
 }
@@ -83,7 +89,9 @@ export async function docketDeadlineTasks(deps: Deps, caller: Caller): Promise<T
   // A user who is only an investigator is not responsible for the office's deadlines.
   const owed = all.flatMap(({docket, clocks}) =>
     clocks
-      .filter(({clock}) => isObligation(clock, today) && (docket.edit === docket.inquire || isUserResponsible(docket, clock)))
+      .filter(
+        ({clock}) => isObligation(clock, today) && (docket.edit === docket.inquire || isUserResponsible(docket, clock)),
+      )
       .map(({clock}) => ({docket, clock})),
   )
   const overdue = owed.filter(({clock}) => clock.dueOn < today)

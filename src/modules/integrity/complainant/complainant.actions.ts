@@ -4,20 +4,27 @@ import {type CleanedUpload, quarantineUncleanFiles} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
-import {dockets, listDocketStepRows, docketSteps} from '../docket/docket.store.ts'
+import {docketSteps, dockets, listDocketStepRows} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {thai} from '../step/paper.ts'
-import {complainants, listComplainants, findCustodian, custodians, unsealings, listUnsealings} from './complainant.store.ts'
 import {
+  complainants,
+  custodians,
+  findCustodian,
+  listComplainants,
+  listUnsealings,
+  unsealings,
+} from './complainant.store.ts'
+import {
+  type ComplainantIdentity,
   complainantKeys,
   complainantSubject,
-  type ComplainantIdentity,
   decryptComplainantIdentity,
-  unsealWindowMinutes,
   encryptComplainantIdentity,
   redactComplainant,
+  unsealWindowMinutes,
 } from './complainant.ts'
 
 type ComplainantInput = {
@@ -52,7 +59,12 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
  * Stores the uploads whose metadata was not removed with the complainant's sealed files.
  * @returns the remaining uploads, which may be attached to the docket
  */
-export async function sealComplainantUploads(tx: Tx, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
+export async function sealComplainantUploads(
+  tx: Tx,
+  keys: Keys,
+  complainantId: string,
+  files: readonly CleanedUpload[],
+) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
   return quarantineUncleanFiles(tx, files, owner)
 }
@@ -98,7 +110,11 @@ export async function requireUnsealPermission({db, actor, ability}: UserContext,
  * Asserts that the user is the custodian or case manager and has recently unsealed the complainant.
  * @throws Refusal forbidden
  */
-export async function assertRecentlyUnsealed(asker: UserContext & Pick<Tx, 'now'>, docketId: string, {forFiles = false} = {}) {
+export async function assertRecentlyUnsealed(
+  asker: UserContext & Pick<Tx, 'now'>,
+  docketId: string,
+  {forFiles = false} = {},
+) {
   const {accountId, isCustodian} = await requireUnsealPermission(asker, docketId)
   if (forFiles && !isCustodian) throw forbidden('complainant.problem.filesForCustodian')
   const since = new Date(Date.parse(asker.now) - unsealWindowMinutes * 60_000).toISOString()
@@ -144,7 +160,9 @@ export async function replaceComplainantCode(tx: Tx, keys: Keys, docketId: strin
   const whose = rows.find((row) => row.id === id)
   const code = newReceiptCode()
   const identity = orNotFound(whose && decryptComplainantIdentity(keys, whose))
-  for (const row of rows.filter((each) => JSON.stringify(decryptComplainantIdentity(keys, each)) === JSON.stringify(identity))) {
+  for (const row of rows.filter(
+    (each) => JSON.stringify(decryptComplainantIdentity(keys, each)) === JSON.stringify(identity),
+  )) {
     const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
     await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
   }
@@ -170,7 +188,10 @@ export async function correctComplainantIdentity(
   if (typed.length === 0) throw invalidField('name', 'complainant.problem.nothingTyped')
   const identity = {...old, ...Object.fromEntries(typed)}
   const reason = [old, identity].reduce(redactComplainant, input.reason)
-  await complainants.change(tx, row, {identitySealed: encryptComplainantIdentity(keys, id, identity)}, 'corrected', {unitId, reason})
+  await complainants.change(tx, row, {identitySealed: encryptComplainantIdentity(keys, id, identity)}, 'corrected', {
+    unitId,
+    reason,
+  })
 }
 
 /** The docket's text columns in which phrases that identify the complainant can be redacted. */
@@ -210,7 +231,8 @@ export async function redactDocket(tx: Tx, keys: Keys, id: string, phrases: stri
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
     const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}
-    if (changes.words !== row.words || changes.said !== row.said) await docketSteps.change(tx, row, changes, 'masked', more)
+    if (changes.words !== row.words || changes.said !== row.said)
+      await docketSteps.change(tx, row, changes, 'masked', more)
   }
   const masked = Object.fromEntries(redactableColumns.map((name) => [name, docket[name] && hide(docket[name])]))
   // The title is truncated, because the redaction mark can be longer than the phrase that it replaces.

@@ -2,7 +2,7 @@
 
 import type {Deps, Translate} from '#core'
 import {pluckIds} from '#lib'
-import {listFileViewsByRecord, filesOfRecords} from '#services/files'
+import {filesOfRecords, listFileViewsByRecord} from '#services/files'
 import {readSettings} from '#services/settings'
 import {confirmButton, fact, pageHead} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
@@ -11,17 +11,17 @@ import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {listComplainants, findCustodian, listUnsealings} from './complainant.store.ts'
+import {findCustodian, listComplainants, listUnsealings} from './complainant.store.ts'
 import {
+  complainantIdentityFields,
   complainantKeys,
+  complainantPath,
   complainantSubject,
   complaintTrackingPath,
   decryptComplainantIdentity,
-  complainantIdentityFields,
   unsealWindowMinutes,
-  complainantPath,
 } from './complainant.ts'
-import {findOwedComplainantNotice} from './told.ts'
+import {findOwedComplainantNotice} from './correspondence.ts'
 
 export const complainantSection: DocketSection = async ({deps: {db}, caller, opened, t}) => {
   const {docket, allowed} = opened
@@ -34,7 +34,8 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
   ])
   const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
   const holdsAny = isSigned || files.length > 0
-  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? findOwedComplainantNotice(opened) : null
+  const owed =
+    (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? findOwedComplainantNotice(opened) : null
   const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
   const hasDuty = opened.duties.some(({accountId}) => accountId === custodian?.accountId)
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
@@ -68,7 +69,12 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
 /**
  * Builds the page of unsealed complainants. Each person appears once, even if they sent the complaint several times.
  */
-export async function unsealedComplainantPage({db, keys}: Deps, {docket}: AuthorisedDossier, withFiles: boolean, t: Translate) {
+export async function unsealedComplainantPage(
+  {db, keys}: Deps,
+  {docket}: AuthorisedDossier,
+  withFiles: boolean,
+  t: Translate,
+) {
   const rows = await listComplainants(db, docket.id)
   const files = await listFileViewsByRecord({db, keys: complainantKeys(keys)}, complainantSubject, pluckIds(rows), t)
   const read = rows.map((row) => ({...row, identity: decryptComplainantIdentity(keys, row)}))
@@ -93,7 +99,9 @@ export async function unsealedComplainantPage({db, keys}: Deps, {docket}: Author
   })
   return {
     ...pageHead(t('complainant.unsealed.title'), ...docketCrumbs(docket, t)),
-    lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {minutes: unsealWindowMinutes}),
+    lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {
+      minutes: unsealWindowMinutes,
+    }),
     people,
     back: docketPath(docket.id),
   }
@@ -103,7 +111,12 @@ export async function unsealedComplainantPage({db, keys}: Deps, {docket}: Author
  * Builds the complainant's receipt. It omits the name and the subject, because a receipt is easily lost. `origin` is
  * the request's origin, used if no public URL is configured.
  */
-export async function complaintReceiptPage({db, clock, config}: Deps, docket: DocketTable, code: string, origin: string) {
+export async function complaintReceiptPage(
+  {db, clock, config}: Deps,
+  docket: DocketTable,
+  code: string,
+  origin: string,
+) {
   const setting = await readSettings(db, ['office.name', 'report.open'], clock.today())
   return {
     title: 'ใบรับเรื่องร้องเรียน',

@@ -3,7 +3,7 @@ import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
-import {splitNonEmptyLines, maxPhrasesLength, validateRedactionPhrases} from '#thai'
+import {maxPhrasesLength, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
 import {type Ctx, correctionReason, field, type Routes, show, translatorFor} from '#web'
 import {buildComplainantFields} from '../complaint/letter.ts'
 import {dockets} from '../docket/docket.store.ts'
@@ -12,8 +12,8 @@ import {type AuthorisedDossier, requireDocket} from '../docket/lock.ts'
 import * as act from './complainant.actions.ts'
 import {loadRedactableDocketTexts, redactDocket} from './complainant.actions.ts'
 import {complaintReceiptPage, unsealedComplainantPage} from './complainant.page.ts'
-import {listComplainants, findCustodian} from './complainant.store.ts'
-import {complainantKeys, complainantSubject, complainantPath} from './complainant.ts'
+import {findCustodian, listComplainants} from './complainant.store.ts'
+import {complainantKeys, complainantPath, complainantSubject} from './complainant.ts'
 
 const complainantRoute = (below: string) => complainantPath(':id', below)
 
@@ -62,7 +62,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...identityFields, reason: correctionReason},
     page: (_, t) => ({verb: t('complainant.correction.title')}),
-    run: (tx, {docket}, input, {param}) => act.correctComplainantIdentity(tx, deps.keys, docket.id, param('complainant'), input),
+    run: (tx, {docket}, input, {param}) =>
+      act.correctComplainantIdentity(tx, deps.keys, docket.id, param('complainant'), input),
     flash: 'dockets.correction.said',
   })
   form('masking', {
@@ -74,7 +75,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       reason: field.text(500, {help: true}),
     },
     page: (_, t) => ({verb: t('complainant.masking.title')}),
-    check: async ({phrases}, {docket}) => validateRedactionPhrases(splitNonEmptyLines(phrases), (await loadRedactableDocketTexts(deps.db, docket)).texts),
+    check: async ({phrases}, {docket}) =>
+      validateRedactionPhrases(splitNonEmptyLines(phrases), (await loadRedactableDocketTexts(deps.db, docket)).texts),
     run: (tx, {docket}, {phrases, reason}) => redactDocket(tx, deps.keys, docket.id, phrases, reason),
     flash: 'complainant.said.masked',
   })

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, type Caller, cachedQuery, type Deps, type Reader, type SqlCondition, withEvents} from '#core'
 import type {Task} from '#services/tasks'
-import {selectAccessibleDockets, docketAccessCondition} from '../docket/access.store.ts'
+import {docketAccessCondition, selectAccessibleDockets} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import type {} from './complainant.ts'
 
@@ -38,7 +38,11 @@ export const complainantByReceipt = (db: Reader, receiptHash: string) =>
  * Finds the ID of an open docket with an identical complaint. With `ability`, only dockets that the user may edit are
  * considered.
  */
-export async function findDocketIdByLetterHash(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
+export async function findDocketIdByLetterHash(
+  db: Reader,
+  letterHash: string,
+  ability?: Ability,
+): Promise<string | null> {
   const row = await (ability ? selectAccessibleDockets(db, ability, 'edit') : db.selectFrom('docket'))
     .select('docket.id')
     .where('docket.id', 'in', db.selectFrom('complainant').select('docketId').where('letterHash', '=', letterHash))

@@ -1,5 +1,5 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
-import {type Keys, derivePurposeKey, readJson, seal, unseal} from '#lib'
+import {derivePurposeKey, type Keys, readJson, seal, unseal} from '#lib'
 import {findCertainMentions, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
@@ -36,7 +36,8 @@ export const complainantSubject = 'Complainant'
 
 const reportPath = '/report'
 export const complaintTrackingPath = `${reportPath}/follow`
-export const complainantPath = (docketId: string, below: string): string => `${docketPath(docketId)}/complainant/${below}`
+export const complainantPath = (docketId: string, below: string): string =>
+  `${docketPath(docketId)}/complainant/${below}`
 
 export const complainantIdentityFields = ['name', 'address', 'phone', 'email', 'nationalId'] as const
 export type ComplainantIdentity = Record<(typeof complainantIdentityFields)[number], string | null>
@@ -58,7 +59,10 @@ export const encryptComplainantIdentity = (keys: Keys, id: string, identity: Com
 /**
  * Decrypts a complainant's identity. Returns null if none was given, or if it was encrypted with a different key file.
  */
-export function decryptComplainantIdentity(keys: Keys, {id, identitySealed}: ComplainantTable): ComplainantIdentity | null {
+export function decryptComplainantIdentity(
+  keys: Keys,
+  {id, identitySealed}: ComplainantTable,
+): ComplainantIdentity | null {
   try {
     return identitySealed === null
       ? null

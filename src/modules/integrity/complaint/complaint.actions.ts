@@ -6,12 +6,12 @@ import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import {createDocket, type NewAccused} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {addDocketBar, loadBarReasons, assignDocketDuty, isBarredFromDocket} from '../docket/guard.ts'
+import {addDocketBar, assignDocketDuty, isBarredFromDocket, loadBarReasons} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
-import {officialBodyChannels, type ComplaintEntryInput} from './complaint.ts'
-import {hashComplaint, buildDocketTexts, readComplainantIdentity} from './letter.ts'
+import {type ComplaintEntryInput, officialBodyChannels} from './complaint.ts'
+import {buildDocketTexts, hashComplaint, readComplainantIdentity} from './letter.ts'
 import {buildHandoverStep} from './taken-over.ts'
 
 type NewComplaint = {
@@ -35,7 +35,12 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: NewComplaint) 
   const dossier = earlier ? await lockDocket(tx, earlier) : await createComplaintDocket(tx, deps, entered)
   const {docket} = dossier
   const {wantsSecrecy, named} = input
-  const sending = {identity: readComplainantIdentity(input), wantsSecrecy, namesGovernor: named.includes('governor'), letterHash}
+  const sending = {
+    identity: readComplainantIdentity(input),
+    wantsSecrecy,
+    namesGovernor: named.includes('governor'),
+    letterHash,
+  }
   const open = await sealComplainantUploads(tx, deps.keys, await addComplainant(tx, deps.keys, docket, sending), files)
   await attachUploads(tx, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
   return {id: earlier ?? ((await assignEnteringUser(tx, dossier)) ? docket.id : null), isRepeated: earlier !== null}

@@ -9,7 +9,14 @@ import {type Ctx, callerWithSubmission, formGroup, type Routes, translatorFor} f
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {resolveOfficialByName} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
-import {officialBodyChannels, type ComplaintEntryInput, complaintEntryFields, complaintFieldGroups, newComplaintPath, validateComplaintEntry} from './complaint.ts'
+import {
+  type ComplaintEntryInput,
+  complaintEntryFields,
+  complaintFieldGroups,
+  newComplaintPath,
+  officialBodyChannels,
+  validateComplaintEntry,
+} from './complaint.ts'
 
 export function complaintRoutes(router: Routes, deps: Deps): void {
   async function examine(input: Partial<ComplaintEntryInput>, unitId: string, {state}: Ctx) {

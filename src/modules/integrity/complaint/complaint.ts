@@ -8,7 +8,7 @@ import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {complaintChannels, complaintsPath} from '../docket/docket.ts'
 import {plausibleDateRange} from '../step/ask.ts'
-import {complaintContentFields, validateAnonymityChoice, buildComplainantFields} from './letter.ts'
+import {buildComplainantFields, complaintContentFields, validateAnonymityChoice} from './letter.ts'
 
 export const newComplaintPath = `${complaintsPath}/new`
 
@@ -44,7 +44,11 @@ export const complaintFieldGroups = {
   },
   writer: {...buildComplainantFields('intake'), sealedFiles: files},
 }
-export const complaintEntryFields = {...complaintFieldGroups.arrival, ...complaintFieldGroups.matter, ...complaintFieldGroups.writer}
+export const complaintEntryFields = {
+  ...complaintFieldGroups.arrival,
+  ...complaintFieldGroups.matter,
+  ...complaintFieldGroups.writer,
+}
 export type ComplaintEntryInput = Input<typeof complaintEntryFields>
 
 const requiredFieldsByChannel: Record<string, (keyof ComplaintEntryInput)[]> = {

@@ -4,7 +4,7 @@ import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {choices, optionalText, requiredText} from '#web/fields'
 import {type ComplainantIdentity, complainantIdentityFields, redactComplainant} from '../complainant/complainant.ts'
-import {complaintCategories, caseManagerRoles} from '../docket/docket.ts'
+import {caseManagerRoles, complaintCategories} from '../docket/docket.ts'
 
 export const maxComplaintLength = 20_000
 
@@ -22,7 +22,11 @@ export const complaintContentFields = {
   category: field.radios(complaintCategories, 'docket.category', {label: 'docket.field.category'}),
   against: field.textarea(1000, {...shortTextareaOptions, help: true}),
   named: field.parsedBy(
-    field.checkboxes(caseManagerRoles, 'docket.desk', {label: 'intake.field.named', help: 'intake.help.named', optional: true}),
+    field.checkboxes(caseManagerRoles, 'docket.desk', {
+      label: 'intake.field.named',
+      help: 'intake.help.named',
+      optional: true,
+    }),
     choices(caseManagerRoles).transform((ticked) => caseManagerRoles.filter((desk) => ticked.includes(desk))),
   ),
   what: field.textarea(maxComplaintLength, {rows: 8, help: true}),
@@ -58,8 +62,14 @@ export function validateAnonymityChoice(body: Record<string, unknown>): Problem[
   return typed.map((part) => ({field: part, message: {key: 'intake.problem.unsigned'}}))
 }
 
-export const readComplainantIdentity = ({signed, name, address, phone, email, nationalId}: ComplaintInput): ComplainantIdentity | null =>
-  signed === 'yes' ? {name, address, phone, email, nationalId} : null
+export const readComplainantIdentity = ({
+  signed,
+  name,
+  address,
+  phone,
+  email,
+  nationalId,
+}: ComplaintInput): ComplainantIdentity | null => (signed === 'yes' ? {name, address, phone, email, nationalId} : null)
 
 /** Builds a docket's text columns from a complaint, with mentions of the complainant redacted. */
 export function buildDocketTexts(letter: ComplaintInput) {

@@ -1,23 +1,23 @@
 // The steps that amend or revoke a signed document. The original and the new document both remain in the docket.
-import {pluckIds, type Problem} from '#lib'
+import {type Problem, pluckIds} from '#lib'
 import {linesToBlocks, textBlock} from '#services/approvals'
 import {cleanText} from '#thai'
 import {docketStepById} from '../docket/docket.store.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {validateWitnessAnonymity} from '../inquiry/unnamed.ts'
+import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {citedAs} from '../penalty/filing.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import * as ask from '../step/ask.ts'
 import {changesPersonnelFile, isDocketOrderStep} from '../step/order-number.ts'
 import {thai} from '../step/paper.ts'
 import {
-  type DocketStepContext,
   type DocketSnapshot,
+  type DocketStepContext,
+  defineStepKind,
   possibleStepIf,
   readStepDocument,
   type StepDocument,
   type StepKind,
-  defineStepKind,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
@@ -46,7 +46,8 @@ export const canAmendStepKind = (by: string, kind: StepKind | undefined): boolea
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by
 
 export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefined): StepKind[] {
-  const papersFor = (by: string, {steps}: DocketSnapshot) => steps.filter(({kind}) => canAmendStepKind(by, kindOf(kind)))
+  const papersFor = (by: string, {steps}: DocketSnapshot) =>
+    steps.filter(({kind}) => canAmendStepKind(by, kindOf(kind)))
 
   function whichPaper(by: string, now: DocketSnapshot) {
     const choices = papersFor(by, now).map((step) => {
@@ -105,7 +106,8 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
       )
       if (document && !isThere) refuse('was', 'docket.problem.notInPaper')
       if (was === reads) refuse('reads', 'docket.problem.sameWords')
-      for (const {field, message} of validateWitnessAnonymity(at, {reads}, true)) refuse(field, message.key, message.values)
+      for (const {field, message} of validateWitnessAnonymity(at, {reads}, true))
+        refuse(field, message.key, message.values)
       return {paperStepId: step, outlives: changesPersonnelFile(getStep(at, step))}
     },
     problems: (at, {details, onDay}) => validateTargetSteps(at, [getStep(at, details.paperStepId)], onDay),
@@ -139,14 +141,21 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
       const falling = (await importCorrections()).listStepsWithDependents(at, stepIds.slice(0, 1))
       if (falling.some((step) => step.kind === 'sent-on' && step.details.route === 'service'))
         return problem('withCentre')
-      return pluckIds(falling).join() === stepIds.join() ? validateTargetSteps(at, falling, onDay) : problem('overtaken')
+      return pluckIds(falling).join() === stepIds.join()
+        ? validateTargetSteps(at, falling, onDay)
+        : problem('overtaken')
     },
     says: (at, {details}, answers) => [
       ...answers,
       ...details.stepIds.slice(1).map((id) => ({label: 'docket.revoked.also', value: citeStep(getStep(at, id))})),
     ],
     async paper(at, {details: {stepIds}, words: reason}) {
-      const {earlier, ...head} = await buildHeading(at, getStep(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)
+      const {earlier, ...head} = await buildHeading(
+        at,
+        getStep(at, stepIds[0]),
+        'เพิกถอน',
+        `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`,
+      )
       return {
         ...head,
         ...buildStepDocumentBody(at, 'revoked', {
@@ -167,7 +176,10 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
     },
     async done(tx, at, {details, words: reason}) {
       const falling = details.stepIds.map((id) => getStep(at, id))
-      return (await importCorrectionActions()).retractDocketSteps(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})
+      return (await importCorrectionActions()).retractDocketSteps(tx, at.deps, at, falling, {
+        state: 'revoked',
+        reason: reason ?? '',
+      })
     },
   })
   return [amended, revoked]

@@ -8,7 +8,7 @@ import {listDocketDeadlines} from '../clock/clocks.ts'
 import {collectOfficialIds} from '../docket/concern.ts'
 import {docketById, loadDossier} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState} from '../docket/state.ts'
 import {loadDisciplineLaw} from '../law.ts'
 
 /**

@@ -3,27 +3,28 @@
 import {type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {attachUploads, filesOfRecord, removeFile, readFilesAsUploads, filterUploadsByField} from '#services/files'
+import {attachUploads, filesOfRecord, filterUploadsByField, readFilesAsUploads, removeFile} from '#services/files'
 import {
+  buildRecordingContext,
+  listPaperEntries,
   markFromPaper,
   noteLateEntry,
-  listPaperEntries,
   removeScans,
-  buildRecordingContext,
   withdrawPaperEntries,
   wrongScansField,
 } from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
 import {correctionReason, type RequestState, type Upload} from '#web'
-import {listDocketStepRows, docketSteps} from '../docket/docket.store.ts'
+import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocket, lockDocketForAction, refreshDocketState} from '../docket/lock.ts'
 import {raiseDocketAlert} from '../docket/oversight.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {listAllAppointedMembers, syncInquiryMembers} from '../inquiry/follow.ts'
+import {listAllAppointedMembers, syncInquiryMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {getEarliestStepDate, getLatestStepDate, parseStepDate} from '../step/backdating.ts'
 import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
 import {getStepPaperSigner, stepTemplate} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
@@ -31,15 +32,14 @@ import {applyStepEffects} from '../step/step.actions.ts'
 import type {DocketStepContext, StepDraft} from '../step/step.ts'
 import {parseStepAnswers, parseStepForm, restoreStepAnswers} from '../step/step-form.ts'
 import {buildStepColumns, buildStepContext} from '../step/step-write.ts'
-import {getEarliestStepDate, getLatestStepDate, parseStepDate} from '../step/true-day.ts'
 import {
-  docketBeforeStep,
-  listInvalidatedSteps,
   canCorrectDocketStep,
   canDeleteStepFiles,
   canWithdrawDocketStep,
-  wasStepPossible,
+  docketBeforeStep,
+  listInvalidatedSteps,
   listStepsWithDependents,
+  wasStepPossible,
 } from './correction.ts'
 
 export const stepCorrectionFields = {wrongScans: wrongScansField, reason: correctionReason}
@@ -60,7 +60,12 @@ type SubmittedForm = Pick<RequestState, 'body' | 'uploads'> & {version: number}
  * Corrects a recorded step and recalculates what follows from it.
  * @throws Refusal not-found; forbidden; invalid; conflict if a later step would no longer be valid
  */
-export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}: DocketStepTable, sent: SubmittedForm) {
+export async function correctStep(
+  tx: Tx,
+  deps: Deps,
+  {id, docketId, kind: name}: DocketStepTable,
+  sent: SubmittedForm,
+) {
   const kind = findDocketStepKind(name)
   const before = await lockDocketForAction(tx, docketId, kind?.by ?? 'edit')
   const row = await docketSteps.locked(tx, id, null)
@@ -92,7 +97,8 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await docketSteps.change(tx, row, {...(await buildStepColumns(tx, at, step)), accusedId}, 'step-corrected', {unitId})
   if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   // The accused can read an edition's reason, so a fixed text is used instead of the officer's reason.
-  if (step.paper) await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
+  if (step.paper)
+    await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
 
   const record = {subjectId: id, unitId}
   await removeScans(tx, docketStepSubject, id, correction)
@@ -100,7 +106,10 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === getStepPaperSigner(row)
   const power = at.fromPaper && (await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id))
   // Record the paper entry again, because a second person's verification or alert covered the step's old content.
-  if (power && (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)) {
+  if (
+    power &&
+    (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)
+  ) {
     // The new paper entry stores these scans again.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
@@ -139,24 +148,33 @@ function preserveMemberKeys(at: DocketStepContext, {details: old}: DocketStep, {
 
 function isTooEarly(dossier: Dossier, step: DocketStep): boolean {
   const kind = findDocketStepKind(step.kind)
-  return Boolean(kind && wasStepPossible(dossier, step) && step.onDay < (getEarliestStepDate(kind, docketBeforeStep(dossier, step)) ?? ''))
+  return Boolean(
+    kind &&
+      wasStepPossible(dossier, step) &&
+      step.onDay < (getEarliestStepDate(kind, docketBeforeStep(dossier, step)) ?? ''),
+  )
 }
 
 function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected: DocketStep): void {
   const place = before.steps.indexOf(old)
   const after = {...before, steps: before.steps.with(place, corrected)}
-  if (wasStepPossible(before, old) && !wasStepPossible(after, corrected)) throw invalidField('onDay', 'docket.problem.notThen')
+  if (wasStepPossible(before, old) && !wasStepPossible(after, corrected))
+    throw invalidField('onDay', 'docket.problem.notThen')
   const [groundless] = listInvalidatedSteps(before, after.steps)
   if (groundless) throw dependentStepConflict(groundless)
   const passed = before.steps.slice(place + 1).find((step) => isTooEarly(after, step) && !isTooEarly(before, step))
   if (passed) throw invalidField('onDay', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})
 }
 
-
 /**
  * The unsigned step types on which a case depends. Withdrawing one raises an alert, as withdrawing a signed step does.
  */
-const incriminatingStepKinds: DocketStep['kind'][] = ['finding-received', 'fact-finding-reported', 'inquiry-reported', 'resolved']
+const incriminatingStepKinds: DocketStep['kind'][] = [
+  'finding-received',
+  'fact-finding-reported',
+  'inquiry-reported',
+  'resolved',
+]
 
 /**
  * Withdraws steps that were recorded by mistake, together with the steps that depend on them.
@@ -172,7 +190,9 @@ export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: r
   if (!ids.every((id) => retracted.some((step) => step.id === id && canWithdrawDocketStep(step))))
     throw conflict('docket.problem.stays')
   await retractDocketSteps(tx, deps, opened, retracted, {state: 'withdrawn', reason})
-  const weighty = retracted.filter(({kind}) => findDocketStepKind(kind)?.signed || incriminatingStepKinds.includes(kind))
+  const weighty = retracted.filter(
+    ({kind}) => findDocketStepKind(kind)?.signed || incriminatingStepKinds.includes(kind),
+  )
   const values = {steps: weighty.map(({kind}) => ({key: `docket.step.${kind}`}))}
   if (weighty.length > 0) await raiseDocketAlert(tx, opened, {key: 'dockets.alert.stepsWithdrawn', values})
 }
@@ -183,12 +203,22 @@ type Retraction = {state: 'withdrawn' | 'revoked'; reason: string}
  * Marks steps as withdrawn or revoked, reverts their effects and recalculates the docket. The steps remain in the
  * docket. A revoked document was really issued, so it keeps its number and paper entry.
  */
-export async function retractDocketSteps(tx: Tx, deps: Deps, before: Dossier, retracted: readonly DocketStep[], {state, reason}: Retraction) {
+export async function retractDocketSteps(
+  tx: Tx,
+  deps: Deps,
+  before: Dossier,
+  retracted: readonly DocketStep[],
+  {state, reason}: Retraction,
+) {
   const {id: docketId, unitId} = before.docket
   for (const step of retracted.toReversed()) {
     const row = await docketSteps.locked(tx, step.id, null)
     await docketSteps.change(tx, row, {state, withdrawnReason: reason}, 'step-withdrawn', {unitId})
-    await findDocketStepKind(step.kind)?.revert?.(tx, buildStepContext(tx, deps, await lockDocket(tx, docketId), step.accusedId), step)
+    await findDocketStepKind(step.kind)?.revert?.(
+      tx,
+      buildStepContext(tx, deps, await lockDocket(tx, docketId), step.accusedId),
+      step,
+    )
     if (state === 'revoked') continue
     await freeOutsideNumber(tx, docketStepSubject, step.id)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id: step.id}, reason)
@@ -208,7 +238,8 @@ async function recalculateDocket(tx: Tx, deps: Deps, before: Dossier, changed: D
   for (const step of later) await recalculateStep(tx, deps, dossier, step)
   const at = buildStepContext(tx, deps, await refreshDocketAccess(tx, id))
   for (const step of later)
-    if ((await failsValidation(at, step)) && !(await failsValidation({...at, ...before}, step))) throw dependentStepConflict(step)
+    if ((await failsValidation(at, step)) && !(await failsValidation({...at, ...before}, step)))
+      throw dependentStepConflict(step)
   await syncInquiryMembers(tx, {...at, today: getLatestStepDate(at)}, listAllAppointedMembers(before))
   await refreshDocketAccess(tx, id)
 }
@@ -233,7 +264,8 @@ async function recalculateStep(tx: Tx, deps: Deps, dossier: Dossier, step: Docke
     throw dependentStepConflict(step)
   })
   const changes = {details: JSON.stringify(read.step.details), said: JSON.stringify(read.step.said)}
-  if (hasChangedFields(row, changes)) await docketSteps.change(tx, row, changes, 'step-corrected', {unitId: dossier.docket.unitId})
+  if (hasChangedFields(row, changes))
+    await docketSteps.change(tx, row, changes, 'step-corrected', {unitId: dossier.docket.unitId})
 }
 
 const dependentStepConflict = ({kind, onDay: day}: DocketStep) =>

@@ -1,21 +1,27 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
-import {attachSignedOriginal, duplicateNumberQuestions, originalFields, findSignerChanges} from '#services/documents'
+import {attachSignedOriginal, duplicateNumberQuestions, findSignerChanges, originalFields} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
-import {type Ctx, correctionReason, field, formModel, type Routes, translatorFor, buildFormWidgets} from '#web'
+import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
 import {docketRecord, docketStepPath, docketStepSubject} from '../docket/docket.ts'
-import {docketForms, canStillReadDocket, redirectByDocketAccess} from '../docket/docket-form.ts'
+import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from '../step/order-number.ts'
 import {stepTemplate} from '../step/paper.ts'
 import {canEnterStepNumber} from '../step/step.actions.ts'
 import {formatStepName} from '../step/step.page.ts'
-import {buildStepForm, stepDateFields, restoreStepAnswers} from '../step/step-form.ts'
+import {buildStepForm, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
 import {docketConsequences} from './consequences.ts'
-import {buildStepCorrectionContext, stepCorrectionFields, correctStep, loadStepVersion, withdrawSteps} from './correction.actions.ts'
+import {
+  buildStepCorrectionContext,
+  correctStep,
+  loadStepVersion,
+  stepCorrectionFields,
+  withdrawSteps,
+} from './correction.actions.ts'
 import {canCorrectDocketStep, canDeleteStepFiles} from './correction.ts'
 import {recordStepNumberAndDate} from './numbering.actions.ts'
 
@@ -44,7 +50,10 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     ...common('correction'),
     adapt: () => stepDateFields,
     questions: (at, days, {state}) =>
-      listOrderNumberConfirmations(at, findDocketStepKind(at.row.kind), {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
+      listOrderNumberConfirmations(at, findDocketStepKind(at.row.kind), {
+        letter: state.body.letter,
+        onDay: Reflect.get(days, 'onDay'),
+      }),
     values: ({row}) => ({onDay: row.onDay}),
     follows: docketConsequences(deps),
     async model({row, ...now}, {page, state}, ctx) {
@@ -52,7 +61,9 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       if (!kind || !canCorrectDocketStep(row)) throw conflict('docket.problem.stays')
       const t = translatorFor(ctx)
       const at = buildStepCorrectionContext(now, row)
-      const wrongScans = canDeleteStepFiles(kind) ? buildScanOptions(await listFileViews(deps, docketStepSubject, row.id, t)) : null
+      const wrongScans = canDeleteStepFiles(kind)
+        ? buildScanOptions(await listFileViews(deps, docketStepSubject, row.id, t))
+        : null
       const fields = [
         ...(await buildStepForm(kind, at, t, ctx)).fields,
         ...buildFormWidgets(stepCorrectionFields, 'docket', t, {wrongScans}).visible,
@@ -101,7 +112,12 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     async run(tx, {row, docket}, input) {
       await lockDocket(tx, row.docketId)
       // Attach the signed original to the edition that was signed first. The numbered edition then inherits it.
-      await attachSignedOriginal(tx, deps, {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)}, input)
+      await attachSignedOriginal(
+        tx,
+        deps,
+        {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)},
+        input,
+      )
       await recordStepNumberAndDate(tx, deps, row.id, input)
       return canStillReadDocket(tx, row.docketId)
     },

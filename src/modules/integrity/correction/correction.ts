@@ -1,19 +1,23 @@
 // Determines whether a docket step can be corrected or withdrawn, and which later steps depend on it.
 
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
-import {listStepsEver} from '../docket/standing.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {listStepsEver} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {listAllAppointedMembers} from '../inquiry/follow.ts'
+import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {findServedDocumentStep} from '../own/own.ts'
+import {rebuildDossierWithSteps} from '../step/backdating.ts'
 import type {DocketSnapshot, StepKind} from '../step/step.ts'
-import {rebuildDossierWithSteps} from '../step/true-day.ts'
 
 /**
  * Whether a step can be withdrawn. A step signed through an approval request must be amended or revoked instead. A
  * revocation cannot be withdrawn: the document must be issued again.
  */
-export const canWithdrawDocketStep = ({kind, state, decisionId}: Pick<DocketStepTable, 'kind' | 'state' | 'decisionId'>): boolean =>
+export const canWithdrawDocketStep = ({
+  kind,
+  state,
+  decisionId,
+}: Pick<DocketStepTable, 'kind' | 'state' | 'decisionId'>): boolean =>
   state === 'done' && decisionId === null && kind !== 'revoked' && Boolean(findDocketStepKind(kind)?.by)
 
 /**
@@ -64,7 +68,8 @@ function hasValidReferences({steps}: Dossier, {details}: DocketStep): boolean {
  */
 const becomesInvalid = (before: Dossier, after: Dossier, step: DocketStep): boolean =>
   [wasStepPossible, hasValidReferences].some((holds) => holds(before, step) && !holds(after, step)) ||
-  findServedDocumentStep(docketBeforeStep(before, step), step)?.id !== findServedDocumentStep(docketBeforeStep(after, step), step)?.id
+  findServedDocumentStep(docketBeforeStep(before, step), step)?.id !==
+    findServedDocumentStep(docketBeforeStep(after, step), step)?.id
 
 /** Lists the steps that would become invalid if the docket's steps were replaced by `steps`. */
 export function listInvalidatedSteps(dossier: Dossier, steps: readonly DocketStep[]): DocketStep[] {

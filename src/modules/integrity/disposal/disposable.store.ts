@@ -6,14 +6,13 @@ import {deleteResultsOfRecords} from '#modules/compliance'
 import {type Disposable, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
 import type {Day} from '#thai'
 import {complainantSubject, decryptComplainantIdentity} from '../complainant/complainant.ts'
-import {selectDocketsIncludingDestroyed, selectAccessibleDockets} from '../docket/access.store.ts'
+import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import {dockets, loadDossiers} from '../docket/docket.store.ts'
-import {caseManagerRoles, docketSubject, docketStepSubject} from '../docket/docket.ts'
+import {caseManagerRoles, docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {findSuspensionInForce} from '../penalty/course.ts'
+import {findSuspensionInForce} from '../penalty/case-status.ts'
 import {docketSubjectDefinitions} from '../rule-subject/subjects.ts'
-
 
 /** Loads all rows of these dockets that may contain a person's name. */
 async function loadDocketRows(db: Reader, ids: string[]) {
@@ -31,7 +30,9 @@ async function loadDocketRows(db: Reader, ids: string[]) {
  * The step details that survive destruction, because `state.ts` and `statistics.ts` derive a docket's outcome from
  * them. None is free text.
  */
-const retainedDetailKeys = 'accusedIds changes end grounds late outcome penalty penaltyStepId stands stillOurs'.split(' ')
+const retainedDetailKeys = 'accusedIds changes end grounds late outcome penalty penaltyStepId stands stillOurs'.split(
+  ' ',
+)
 
 /**
  * Whether a step is an order that must be retained, because it has a number in the register of orders and its text is
@@ -62,7 +63,9 @@ async function emptySteps({db}: Tx, steps: readonly DocketStepTable[]): Promise<
  * their name and reason.
  */
 async function emptyBars({db}: Tx, ids: string[], steps: readonly DocketStepTable[]): Promise<void> {
-  const outlived = steps.filter((step) => isRetainedOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'))
+  const outlived = steps.filter(
+    (step) => isRetainedOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'),
+  )
   await db
     .deleteFrom('docketBar')
     .where('docketId', 'in', ids)
@@ -112,9 +115,14 @@ const erasedDocketColumns = {
 export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
   const {db} = tx
   const {steps, ...rows} = await loadDocketRows(db, ids)
-  const records = {[docketSubject]: ids, [docketStepSubject]: pluckIds(steps), [complainantSubject]: pluckIds(rows.complainants)}
+  const records = {
+    [docketSubject]: ids,
+    [docketStepSubject]: pluckIds(steps),
+    [complainantSubject]: pluckIds(rows.complainants),
+  }
   await wipeServiceData(tx, records, pluckIds(steps.filter(isRetainedOrder)))
-  for (const {name} of Object.values(docketSubjectDefinitions)) await deleteResultsOfRecords(tx, name, [...ids, ...pluckIds(rows.accused)])
+  for (const {name} of Object.values(docketSubjectDefinitions))
+    await deleteResultsOfRecords(tx, name, [...ids, ...pluckIds(rows.accused)])
   for (const table of ['unsealing', 'custodian', 'complainant', 'docketDuty'] as const)
     await db.deleteFrom(table).where('docketId', 'in', ids).execute()
   await emptySteps(tx, steps)

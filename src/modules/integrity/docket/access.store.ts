@@ -1,6 +1,6 @@
 // The SQL access condition for dockets, which every page, list, file, event and rule result uses.
 import {sql} from 'kysely'
-import {type Ability, sqlTrue, canSome, type Reader, SqlCondition, visible} from '#core'
+import {type Ability, canSome, type Reader, SqlCondition, sqlTrue, visible} from '#core'
 import {docketSubject} from './docket.ts'
 
 export type DocketAction = 'read' | 'inquire' | 'edit' | 'assign'
@@ -73,8 +73,11 @@ function joinedAccessCondition(ability: Ability, action: DocketAction, few: bool
 }
 
 /** An SQL condition for the dockets in which the user may perform `action`. It never matches a destroyed docket. */
-export const docketAccessCondition = (ability: Ability, action: DocketAction = 'read', {few = false} = {}): SqlCondition =>
-  condition`(docket.destroyed_on is null and ${joinedAccessCondition(ability, action, few)})`
+export const docketAccessCondition = (
+  ability: Ability,
+  action: DocketAction = 'read',
+  {few = false} = {},
+): SqlCondition => condition`(docket.destroyed_on is null and ${joinedAccessCondition(ability, action, few)})`
 
 /** Selects the dockets that the user may read, including the remains of destroyed dockets. */
 export const selectDocketsIncludingDestroyed = (db: Reader, ability: Ability) =>

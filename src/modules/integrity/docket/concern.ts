@@ -2,8 +2,8 @@
 
 import type {Reader} from '#core'
 import {matchInterestConflicts} from '#modules/committee'
-import {type Relative, listOfficialRelatives} from '#modules/personnel'
-import {nameWithoutTitle, type Day, isSameFullName, searchText} from '#thai'
+import {listOfficialRelatives, type Relative} from '#modules/personnel'
+import {type Day, isSameFullName, nameWithoutTitle, searchText} from '#thai'
 import type {CaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import type {DocketBarTable, PersonReference} from './tables.ts'
@@ -38,7 +38,8 @@ const positionPatterns: Record<CaseManagerRole, RegExp> = {
   'chief-auditor': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,12}ตรวจสอบภายใน/,
 }
 
-export const mentionsPosition = (against: string | null, desk: CaseManagerRole): boolean => positionPatterns[desk].test(searchText(against ?? ''))
+export const mentionsPosition = (against: string | null, desk: CaseManagerRole): boolean =>
+  positionPatterns[desk].test(searchText(against ?? ''))
 
 /** Caches normalised names, because the same few people are searched for in thousands of dockets. */
 const normalisedNameCache = new WeakMap<object, string>()
@@ -57,7 +58,10 @@ export function mentionsFullName(written: string, person: {name: string}): boole
  * Creates a test for whether the complaint mentions a person. A name counts anywhere in the complainant's text, but a
  * position only in `against`. Other steps are ignored, because they routinely name the docket's staff.
  */
-function createMentionTest({docket, steps}: Dossier): (person: PersonReference & Partial<DocketOfficeHolder>) => boolean {
+function createMentionTest({
+  docket,
+  steps,
+}: Dossier): (person: PersonReference & Partial<DocketOfficeHolder>) => boolean {
   const {title, what, whenWhere, evidence, witnesses} = docket
   const added = steps.flatMap(({kind, words: text}) => (kind === 'added' ? (text ?? []) : []))
   const against = searchText(docket.against ?? '')
@@ -65,17 +69,24 @@ function createMentionTest({docket, steps}: Dossier): (person: PersonReference &
   const written = searchText(
     [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
   )
-  return (person) => (person.holds ?? []).some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(written, person)
+  return (person) =>
+    (person.holds ?? []).some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(written, person)
 }
 
 /**
  * Lists the people whom the complaint's `against` text identifies. They are known before anyone is entered as accused.
  */
-function listComplaintTargets({docket}: Dossier, people: readonly (PersonReference & Partial<DocketOfficeHolder>)[], relatives: readonly Relative[]) {
+function listComplaintTargets(
+  {docket}: Dossier,
+  people: readonly (PersonReference & Partial<DocketOfficeHolder>)[],
+  relatives: readonly Relative[],
+) {
   if (docket.against === null) return []
   const against = searchText(docket.against)
   return [
-    ...people.filter((one) => one.holds?.some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(against, one)),
+    ...people.filter(
+      (one) => one.holds?.some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(against, one),
+    ),
     ...relatives.filter((one) => mentionsFullName(against, one)).map(({name}) => ({officialId: null, name})),
   ]
 }
@@ -113,4 +124,9 @@ export const loadBarReasons = async (
   {db, today}: {db: Reader; today: Day},
   dossier: Dossier,
   people: readonly PersonReference[],
-) => determineBarReasons(dossier, people, await listOfficialRelatives(db, collectOfficialIds([...people, ...dossier.accused]), today))
+) =>
+  determineBarReasons(
+    dossier,
+    people,
+    await listOfficialRelatives(db, collectOfficialIds([...people, ...dossier.accused]), today),
+  )

@@ -89,7 +89,12 @@ export type DocketStepDetails = {
     effect?: PersonnelFileEffect
     orderId?: string | null
   }
-  'finding-received': {finder: AntiCorruptionFindingSource; serious: boolean; corruption: boolean; section: string | null}
+  'finding-received': {
+    finder: AntiCorruptionFindingSource
+    serious: boolean
+    corruption: boolean
+    section: string | null
+  }
   'review-asked': NoDetails
   'review-answered': {stands: boolean}
   manifest: {ground: 'absence' | 'sentence' | 'confession'; absentFrom?: Day; matter?: string}

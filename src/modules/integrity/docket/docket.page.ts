@@ -1,15 +1,21 @@
 // The page of a docket: what is next, the complaint, each step, who is accused and who works on it.
 import type {Translate} from '#core'
 import type {FileView} from '#services/files'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {optionalFact, type Panel, buildStageProgress} from '#web'
-import {disciplinaryCasesPath, complaintsPath, type DocketState, docketPath, docketStates, isFinalDocketState} from './docket.ts'
+import {buildStageProgress, optionalFact, type Panel} from '#web'
+import {
+  complaintsPath,
+  type DocketState,
+  disciplinaryCasesPath,
+  docketPath,
+  docketStates,
+  isFinalDocketState,
+} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import type {AuthorisedDossier} from './lock.ts'
-import {docketStateAfterStep, deriveProceedingsState} from './standing.ts'
+import {deriveProceedingsState, docketStateAfterStep} from './state.ts'
 import type {DocketTable} from './tables.ts'
-
 
 /**
  * The stages of the progress indicator, which summarise the docket states. Each stage is named after its first state
@@ -48,7 +54,9 @@ export const docketStateBadge = (state: DocketState, t: Translate) => ({
 })
 
 const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
-  caseOn === null ? {label: t('docket.complaints'), href: complaintsPath} : {label: t('docket.cases'), href: disciplinaryCasesPath}
+  caseOn === null
+    ? {label: t('docket.complaints'), href: complaintsPath}
+    : {label: t('docket.cases'), href: disciplinaryCasesPath}
 
 /** Builds the breadcrumbs for a subpage of a docket. */
 export const docketCrumbs = (docket: DocketTable, t: Translate) => [
@@ -111,7 +119,14 @@ export function docketPage(
     accused: opened.accused.map((who) => {
       const state = deriveProceedingsState({...opened, who})
       const post = [who.post, who.agency].filter(Boolean).join(' ')
-      return {id: who.id, name: who.name, post, state, badge: docketStateBadge(state, t), ways: people.of.get(who.id) ?? []}
+      return {
+        id: who.id,
+        name: who.name,
+        post,
+        state,
+        badge: docketStateBadge(state, t),
+        ways: people.of.get(who.id) ?? [],
+      }
     }),
     accusedNames: opened.accused.map(({name}) => name).join(', '),
     accusing: people.add,

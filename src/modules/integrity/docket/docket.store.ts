@@ -3,10 +3,10 @@ import {type Ability, can, type Deps, type Reader, type RecordKind, rowById, wit
 import {readJson} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
 import type {PersonIdentity} from '#services/from-paper'
-import {selectAccessibleDockets, canAccessSomeDocket, notBarredCondition} from './access.store.ts'
+import {canAccessSomeDocket, notBarredCondition, selectAccessibleDockets} from './access.store.ts'
 import {loadBarReasons} from './concern.ts'
-import {docketPath, docketSubject, docketStepSubject} from './docket.ts'
-import type {Dossier, DocketStep} from './dossier.ts'
+import {docketPath, docketStepSubject, docketSubject} from './docket.ts'
+import type {DocketStep, Dossier} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
 
 const eventOptions = {subject: docketSubject, event: 'integrity.docket'} as const
@@ -84,7 +84,8 @@ export const docketRecords: Record<string, RecordKind> = {
     isSecret: async () => true,
     isBarred,
     concernsPerson,
-    readable: (db, ability) => (canAccessSomeDocket(ability) ? selectAccessibleDockets(db, ability).select('docket.id') : null),
+    readable: (db, ability) =>
+      canAccessSomeDocket(ability) ? selectAccessibleDockets(db, ability).select('docket.id') : null,
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
       return new Map(rows.map(({id, reference}) => [id, reference]))
@@ -101,7 +102,9 @@ export const docketRecords: Record<string, RecordKind> = {
     confidential: true,
     readable: (db, ability) =>
       canAccessSomeDocket(ability)
-        ? selectAccessibleDockets(db, ability).innerJoin('docketStep', 'docketStep.docketId', 'docket.id').select('docketStep.id')
+        ? selectAccessibleDockets(db, ability)
+            .innerJoin('docketStep', 'docketStep.docketId', 'docket.id')
+            .select('docketStep.id')
         : null,
   },
 }

@@ -23,9 +23,19 @@ export const newStepPath = (docketId: string, kind: string, accusedId: string | 
   `${docketPath(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
 
 /** Appends a query parameter to a path that may already have a query string. */
-export const appendQueryParam = (path: string, param: string): string => `${path}${path.includes('?') ? '&' : '?'}${param}`
+export const appendQueryParam = (path: string, param: string): string =>
+  `${path}${path.includes('?') ? '&' : '?'}${param}`
 
-export const complaintChannels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
+export const complaintChannels = [
+  'letter',
+  'telephone',
+  'in-person',
+  'web',
+  'damrongtham',
+  'nacc',
+  'pacc',
+  'commander',
+] as const
 export type ComplaintChannel = (typeof complaintChannels)[number]
 
 export const complaintCategories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
@@ -81,6 +91,7 @@ export const docketStates = [
 ] as const
 export type DocketState = (typeof docketStates)[number]
 
-export const isFinalDocketState = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
+export const isFinalDocketState = (state: DocketState): boolean =>
+  docketStates.indexOf(state) >= docketStates.indexOf('final')
 
 export const newDocketReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`

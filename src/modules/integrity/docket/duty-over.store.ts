@@ -4,7 +4,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {sqlBangkokDay} from '#core'
-import {leftService, firstMoveDateSql} from '#modules/personnel'
+import {firstMoveDateSql, leftService} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 

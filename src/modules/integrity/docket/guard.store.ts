@@ -1,10 +1,10 @@
 import {approverOffices, type Reader} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {officeHolders} from '#modules/personnel'
-import {selectRoleHolders, listMandateHolderIds} from '#services/accounts'
+import {listMandateHolderIds, selectRoleHolders} from '#services/accounts'
 import {initialOverseerRoles, listAccountsWithUncheckedRole} from '#services/alerts'
 import type {Day} from '#thai'
-import {isSameDocketPerson, type DocketOfficeHolder} from './concern.ts'
+import {type DocketOfficeHolder, isSameDocketPerson} from './concern.ts'
 import {caseManagerRoles} from './docket.ts'
 
 const signingOffices = approverOffices.filter((office) => office !== 'unit-head')
@@ -56,7 +56,11 @@ export async function listOfficeHolderAccounts(db: Reader, day: Day): Promise<Do
 /**
  * Lists the people who hold or act in these offices according to the personnel register, with or without an account.
  */
-export async function listRegisteredOfficeHolders(db: Reader, day: Day, sought = signingOffices): Promise<DocketOfficeHolder[]> {
+export async function listRegisteredOfficeHolders(
+  db: Reader,
+  day: Day,
+  sought = signingOffices,
+): Promise<DocketOfficeHolder[]> {
   const unitId = (await findRootUnitId(db)) ?? ''
   const found: DocketOfficeHolder[] = []
   for (const office of sought)
@@ -69,7 +73,11 @@ export async function listRegisteredOfficeHolders(db: Reader, day: Day, sought =
  * Lists everyone who could receive dockets through an office, merging accounts and the personnel register. A caller
  * that processes many dockets should preload `registered`.
  */
-export async function listDocketOfficeHolders(db: Reader, day: Day, registered?: readonly DocketOfficeHolder[]): Promise<DocketOfficeHolder[]> {
+export async function listDocketOfficeHolders(
+  db: Reader,
+  day: Day,
+  registered?: readonly DocketOfficeHolder[],
+): Promise<DocketOfficeHolder[]> {
   const watchers = await listOfficeHolderAccounts(db, day)
   for (const holder of registered ?? (await listRegisteredOfficeHolders(db, day))) {
     const same = watchers.find((each) => isSameDocketPerson(each, holder))

@@ -2,15 +2,15 @@
 
 import type {Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {loadBarReasons, isSameDocketPerson, type DocketOfficeHolder, type DocketBarReason} from './concern.ts'
-import {docketBars, dockets, docketDuties} from './docket.store.ts'
+import {type DocketBarReason, type DocketOfficeHolder, isSameDocketPerson, loadBarReasons} from './concern.ts'
+import {docketBars, docketDuties, dockets} from './docket.store.ts'
 import {type CaseManagerRole, caseManagerRoles, fallbackCaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import {accountOfOfficial, hasApprovalRequests, listDocketOfficeHolders} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
-import type {DocketBarTable, DocketTable, DocketDutyTable, PersonReference} from './tables.ts'
+import type {DocketBarTable, DocketDutyTable, DocketTable, PersonReference} from './tables.ts'
 
-export {loadBarReasons, isBarredFromDocket, isSameDocketPerson} from './concern.ts'
+export {isBarredFromDocket, isSameDocketPerson, loadBarReasons} from './concern.ts'
 
 /**
  * Whether an access bar reliably blocks this person. If the person has an account, the bar must name it, because an
@@ -23,7 +23,13 @@ export const isBlockedByDocketBar = (bar: DocketBarTable, {accountId, officialId
 const resolveAccountId = async ({db}: Tx, {accountId, officialId}: Partial<PersonReference>) =>
   accountId ?? (officialId ? await accountOfOfficial(db, officialId) : null)
 
-export async function addDocketBar(tx: Tx, docket: DocketTable, person: PersonReference, why: DocketBarReason, reason?: string) {
+export async function addDocketBar(
+  tx: Tx,
+  docket: DocketTable,
+  person: PersonReference,
+  why: DocketBarReason,
+  reason?: string,
+) {
   const {officialId, name} = person
   const row = {docketId: docket.id, officialId, accountId: await resolveAccountId(tx, person), name, why}
   await docketBars.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
@@ -31,7 +37,8 @@ export async function addDocketBar(tx: Tx, docket: DocketTable, person: PersonRe
 
 const deskName = (desk: CaseManagerRole | null) => ({key: desk ? `docket.desk.${desk}` : 'dockets.alert.nobody'})
 
-const firstDesk = (free: readonly DocketOfficeHolder[]) => caseManagerRoles.find((desk) => free.some(({roles}) => roles.includes(desk)))
+const firstDesk = (free: readonly DocketOfficeHolder[]) =>
+  caseManagerRoles.find((desk) => free.some(({roles}) => roles.includes(desk)))
 
 /**
  * Chooses the case manager's role among the unbarred office holders. Accounts that have never signed in do not keep a
@@ -60,14 +67,20 @@ export async function refreshDocketAccess(
   const barReasons = await loadBarReasons(tx, dossier, people)
   const excluded: PersonReference[] = []
   for (const [at, person] of people.entries()) {
-    const why = barReasons[at] ?? ('holds' in person && person.holds.some((desk) => named.includes(desk)) ? 'named' : null)
+    const why =
+      barReasons[at] ?? ('holds' in person && person.holds.some((desk) => named.includes(desk)) ? 'named' : null)
     if (why === null) continue
-    const isThere = dossier.bars.some((bar) => isBlockedByDocketBar(bar, person)) || excluded.some((other) => isSameDocketPerson(other, person))
+    const isThere =
+      dossier.bars.some((bar) => isBlockedByDocketBar(bar, person)) ||
+      excluded.some((other) => isSameDocketPerson(other, person))
     if (!isThere) await addDocketBar(tx, docket, person, why)
     excluded.push(person)
   }
-  const ended = dossier.duties.filter((duty) => excluded.some((person) => person === duty || isSameDocketPerson(person, duty)))
-  for (const duty of ended) await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
+  const ended = dossier.duties.filter((duty) =>
+    excluded.some((person) => person === duty || isSameDocketPerson(person, duty)),
+  )
+  for (const duty of ended)
+    await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = chooseCaseManagerRole(watchers.filter((one) => !excluded.includes(one)))
   // Raise an alert, because granting a role to a friend could otherwise silently take the docket from the fallback case
   // manager.
@@ -80,7 +93,8 @@ export async function refreshDocketAccess(
   return lockDocket(tx, id)
 }
 
-type Assignee = Pick<PersonReference, 'officialId' | 'name'> & Partial<Pick<DocketDutyTable, 'accountId' | 'untilOn' | 'letter'>>
+type Assignee = Pick<PersonReference, 'officialId' | 'name'> &
+  Partial<Pick<DocketDutyTable, 'accountId' | 'untilOn' | 'letter'>>
 
 /**
  * Assigns a person to a docket, unless they already have that assignment. The caller must first check that the docket
@@ -89,7 +103,11 @@ type Assignee = Pick<PersonReference, 'officialId' | 'name'> & Partial<Pick<Dock
 export async function assignDocketDuty(tx: Tx, dossier: Dossier, person: Assignee, duty: DocketDutyTable['duty']) {
   const {officialId, name, untilOn = null, letter = null} = person
   const accountId = await resolveAccountId(tx, person)
-  if (dossier.duties.some((existing) => existing.duty === duty && isSameDocketPerson(existing, {officialId, accountId, name})))
+  if (
+    dossier.duties.some(
+      (existing) => existing.duty === duty && isSameDocketPerson(existing, {officialId, accountId, name}),
+    )
+  )
     return
   const {id: docketId, unitId} = dossier.docket
   await docketDuties.add(tx, {docketId, officialId, accountId, name, duty, untilOn, letter}, 'assigned', {unitId})
@@ -97,6 +115,9 @@ export async function assignDocketDuty(tx: Tx, dossier: Dossier, person: Assigne
 }
 
 export async function endDocketDuty(tx: Tx, {docket}: Dossier, duty: DocketDutyTable, reason?: string): Promise<void> {
-  await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId, ...(reason && {reason})})
+  await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {
+    unitId: docket.unitId,
+    ...(reason && {reason}),
+  })
   await invalidateAllAbilities(tx)
 }

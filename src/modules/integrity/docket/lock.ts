@@ -6,11 +6,15 @@ import type {Ctx} from '#web'
 import {type DocketAction, type DocketPermissions, findReadableDocket} from './access.store.ts'
 import {dockets, loadDossier} from './docket.store.ts'
 import type {Dossier} from './dossier.ts'
-import {deriveDocketColumns} from './standing.ts'
+import {deriveDocketColumns} from './state.ts'
 
 export type AuthorisedDossier = Dossier & {allowed: DocketPermissions}
 
-async function requireAccess({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']}, id: string, action: DocketAction) {
+async function requireAccess(
+  {db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']},
+  id: string,
+  action: DocketAction,
+) {
   const known = orNotFound(await findReadableDocket(db, ability, id))
   if (action !== 'read' && !known.allowed[action]) throw forbidden()
   return known

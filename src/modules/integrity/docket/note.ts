@@ -1,4 +1,4 @@
-import {possibleStepIf, defineStepKind} from '../step/step.ts'
+import {defineStepKind, possibleStepIf} from '../step/step.ts'
 
 /** The step for an entry in a docket's case diary. */
 export const caseDiaryStep = defineStepKind({

@@ -1,7 +1,7 @@
 // Alerts a second person to actions that a case manager takes alone and that could hide a docket or an accused.
 import type {Alert, Tx} from '#core'
 import {conflict} from '#lib'
-import {isBarredFromDocket, type DocketOfficeHolder} from './concern.ts'
+import {type DocketOfficeHolder, isBarredFromDocket} from './concern.ts'
 import {dockets} from './docket.store.ts'
 import {fallbackCaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
@@ -19,14 +19,17 @@ export const alertUnsignedEnding = (tx: Tx, dossier: Dossier, {kind}: {kind: str
  * Whether an office holder reviews docket alerts, as the chief auditor and the governor do in addition to the case
  * manager.
  */
-const isReviewer = ({roles}: DocketOfficeHolder) => roles.includes(fallbackCaseManagerRole) || roles.includes('governor')
+const isReviewer = ({roles}: DocketOfficeHolder) =>
+  roles.includes(fallbackCaseManagerRole) || roles.includes('governor')
 
 /**
  * Checks that the docket's access bars leave a reviewer, other than the acting user, who can see its alerts.
  * @throws Refusal conflict
  */
 export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: string): Promise<void> {
-  const others = (await listOfficeHolderAccounts(tx.db, tx.today)).filter(({accountId}) => accountId !== tx.actor.accountId)
+  const others = (await listOfficeHolderAccounts(tx.db, tx.today)).filter(
+    ({accountId}) => accountId !== tx.actor.accountId,
+  )
   const free = others.filter((one) => !isBarredFromDocket(dossier, one))
   if (free.length < others.length && !free.some(isReviewer)) throw conflict(problem)
 }

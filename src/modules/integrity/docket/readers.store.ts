@@ -1,6 +1,6 @@
 // Checks whether complaints reach a case manager who actually uses Mukda.
 import type {Reader} from '#core'
-import {type HealthCheck, checkSecretRecordReaders} from '#services/health'
+import {checkSecretRecordReaders, type HealthCheck} from '#services/health'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {DocketOfficeHolder} from './concern.ts'
@@ -8,7 +8,8 @@ import type {CaseManagerRole} from './docket.ts'
 import {listOfficeHolderAccounts} from './guard.store.ts'
 import {chooseCaseManagerRole} from './guard.ts'
 
-const filterByRole = (watchers: DocketOfficeHolder[], desk: CaseManagerRole | null) => watchers.filter(({roles}) => desk && roles.includes(desk))
+const filterByRole = (watchers: DocketOfficeHolder[], desk: CaseManagerRole | null) =>
+  watchers.filter(({roles}) => desk && roles.includes(desk))
 
 const hasAnySignedIn = (readers: DocketOfficeHolder[]) => readers.some(({lastSignInAt}) => lastSignInAt)
 

@@ -1,7 +1,7 @@
 import type {Json} from '#lib'
 import type {Day} from '#thai'
 import type {DocketStepName} from './details.ts'
-import type {ComplaintCategory, ComplaintChannel, CaseManagerRole, DocketState} from './docket.ts'
+import type {CaseManagerRole, ComplaintCategory, ComplaintChannel, DocketState} from './docket.ts'
 
 declare module '#core' {
   interface Database {

@@ -1,7 +1,11 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {canSeeInternalComplaintStatistics, canSeePublicComplaintStatistics, statisticsPath} from '../statistics/statistics.ts'
+import {
+  canSeeInternalComplaintStatistics,
+  canSeePublicComplaintStatistics,
+  statisticsPath,
+} from '../statistics/statistics.ts'
 import {canAccessSomeDocket} from './access.store.ts'
-import {disciplinaryCasesPath, complaintsPath, docketSubject} from './docket.ts'
+import {complaintsPath, disciplinaryCasesPath, docketSubject} from './docket.ts'
 
 export const canEnterComplaint = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
 

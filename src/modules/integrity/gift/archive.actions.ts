@@ -1,6 +1,12 @@
 // Archives the report of a gift together with its number and its signed original.
 import type {Deps, Tx} from '#core'
-import {archiveIssuedDocument, attachSignedOriginal, listDocumentEditions, type OriginalInput, findSignedOriginal} from '#services/documents'
+import {
+  archiveIssuedDocument,
+  attachSignedOriginal,
+  findSignedOriginal,
+  listDocumentEditions,
+  type OriginalInput,
+} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {giftMemorandum} from './gift.paper.ts'
@@ -35,7 +41,9 @@ export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archivin
   const earlier = await listDocumentEditions(tx.db, kind, id)
   await archiveIssuedDocument(tx, deps, giftMemorandum, id, {on, reason, isSamePaper, isAnew: !isSamePaper})
   const isNewEdition = (await listDocumentEditions(tx.db, kind, id)).length > earlier.length
-  const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await findEditionNumber(tx, id, earlier.at(-1)?.id))
+  const numbered = letter
+    ? {letter, signedOn: null}
+    : isNewEdition && (await findEditionNumber(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
   // A report that was sent to the ministry already has its number in `sentUpLetter`.
   const input = numbered && !gift.sentUpLetter ? {...original, numbered} : original

@@ -1,22 +1,22 @@
 import {type Ability, type Action, can, type Deps, hasRole, type Reader, type ReasonOnlyInput, type Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, notFound} from '#lib'
+import {conflict, invalid, invalidField, notFound, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadOfficialPositionsOnDate, provinceOfUnit} from '#modules/personnel'
 import {
-  createApprovalAuthority,
-  correctEarlierApproval,
-  loadOfficeNames,
   buildOfficeAuthority,
+  correctEarlierApproval,
+  createApprovalAuthority,
   formatOfficePosition,
+  loadOfficeNames,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {
+  listPaperEntries,
   markFromPaper,
   noteSignature,
   type PaperAct,
-  listPaperEntries,
   removeScans,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -26,19 +26,19 @@ import {type IntegrityRecordChange, requireChangeAvailable} from '../record-chan
 import {archiveGiftReport} from './archive.actions.ts'
 import type {
   GiftCompletenessInput,
-  PaperRulingInput,
-  paperGiftReportFields,
   GiftReasonInput,
   GiftReportInput,
   GiftRulingInput,
   GiftSendingInput,
   GiftSettlementInput,
+  PaperRulingInput,
+  paperGiftReportFields,
 } from './gift.fields.ts'
-import {giftById, gifts, isGiftRuledOnPaper, giftPolicies} from './gift.store.ts'
-import {giftReportingStartDate, giftPath, giftSubject, giftPolicyDocumentType, giftPolicySubject} from './gift.ts'
+import {giftById, giftPolicies, gifts, isGiftRuledOnPaper} from './gift.store.ts'
+import {giftPath, giftPolicyDocumentType, giftPolicySubject, giftReportingStartDate, giftSubject} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {validateGiftPolicyDate} from './policy.actions.ts'
-import {isGiftEditable, canKeepGift} from './stage.ts'
+import {canKeepGift, isGiftEditable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
 const attachGiftFiles = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
@@ -117,7 +117,10 @@ const changeDefinitions = {
 export const giftChanges = {subject: giftSubject, words: 'gift', address: giftPath, all: changeDefinitions} as const
 
 const lockGiftForChange = async (tx: Tx, name: keyof typeof changeDefinitions, id: string, version: number) =>
-  requireChangeAvailable<GiftTable>(changeDefinitions[name], await gifts.lockForUpdate(tx, id, changeDefinitions[name].action, version))
+  requireChangeAvailable<GiftTable>(
+    changeDefinitions[name],
+    await gifts.lockForUpdate(tx, id, changeDefinitions[name].action, version),
+  )
 
 export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...input}: GiftRulingInput): Promise<void> {
   const gift = await lockGiftForChange(tx, 'decision', id, version)
@@ -125,7 +128,12 @@ export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...in
   await archiveGiftReport(tx, deps, id)
 }
 
-export async function sendGiftReportToMinistry(tx: Tx, deps: Deps, id: string, sending: GiftSendingInput): Promise<void> {
+export async function sendGiftReportToMinistry(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  sending: GiftSendingInput,
+): Promise<void> {
   const {version, files, scan, signerChanges, ...input} = sending
   const gift = await lockGiftForChange(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
@@ -169,7 +177,9 @@ export async function recordGiftReportCompleteness(tx: Tx, id: string, input: Gi
 }
 
 export async function withdrawGift(tx: Tx, id: string, {version, reason}: GiftReasonInput): Promise<void> {
-  await gifts.change(tx, await lockGiftForChange(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
+  await gifts.change(tx, await lockGiftForChange(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {
+    reason,
+  })
 }
 
 /**
@@ -190,7 +200,12 @@ export async function listGiftAttachments(db: Reader, id: string) {
 export const giftReportCorrection = gifts.correction({
   action: changeDefinitions.correction.action,
   guard: (_, gift) => requireChangeAvailable<GiftTable>(changeDefinitions.correction, gift),
-  async apply(tx, gift, {reason, wrongScans, ...input}: GiftReportInput & ReasonOnlyInput & {wrongScans: string[]}, {deps}) {
+  async apply(
+    tx,
+    gift,
+    {reason, wrongScans, ...input}: GiftReportInput & ReasonOnlyInput & {wrongScans: string[]},
+    {deps},
+  ) {
     const columns = buildGiftColumns(input)
     if (gift.ruling === 'kept' && !canKeepGift({...gift, ...columns}, await loadGiftLaw(deps, tx.db)))
       throw conflict('gift.problem.rulingFirst')
@@ -236,7 +251,10 @@ export const giftStepWithdrawal = gifts.withdrawal({
   async apply(tx, gift, {step, reason}: ReasonOnlyInput & {step: Step}, {deps}) {
     if (!(await listWithdrawableGiftSteps(tx.db, tx.ability, gift)).includes(step))
       throw invalidField('step', 'form.choiceUnknown')
-    const changes = {...clearedColumnsByStep[step], ...(step === 'ruling' && gift.outcome === 'kept' && clearedSettlementColumns)}
+    const changes = {
+      ...clearedColumnsByStep[step],
+      ...(step === 'ruling' && gift.outcome === 'kept' && clearedSettlementColumns),
+    }
     const {ruling, outcome} = {...gift, ...changes}
     const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
     await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
@@ -244,7 +262,6 @@ export const giftStepWithdrawal = gifts.withdrawal({
     if (step === 'ruling') await withdrawSignatures(tx, {subjectId: gift.id})
   },
 })
-
 
 /**
  * Loads an official's details as a gift's reporter on a date, and checks that the user may record that official's
@@ -264,7 +281,12 @@ export async function requireGiftReporter(db: Reader, ability: Ability, official
  * Records a gift report that an official signed on paper.
  * @returns the gift's ID
  */
-export async function recordGiftReport(tx: Tx, deps: Deps, officialId: string, input: Input<typeof paperGiftReportFields>) {
+export async function recordGiftReport(
+  tx: Tx,
+  deps: Deps,
+  officialId: string,
+  input: Input<typeof paperGiftReportFields>,
+) {
   const {doneOn, paperNumber, scans, ...report} = input
   const reporter = await requireGiftReporter(tx.db, tx.ability, officialId, doneOn)
   const {unitId} = reporter
@@ -289,7 +311,8 @@ export const giftReportPaperAct: PaperAct = {
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
     const [next] = [gift.completedOn, gift.sentUpOn, gift.decidedOn].filter((day) => day !== null).sort()
-    if (doneOn < giftReportingStartDate(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: giftReportingStartDate(gift)})
+    if (doneOn < giftReportingStartDate(gift))
+      throw invalidField('doneOn', 'gift.problem.tooEarly', {day: giftReportingStartDate(gift)})
     if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})
     await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber, isSamePaper: true})

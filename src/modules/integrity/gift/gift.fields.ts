@@ -5,7 +5,7 @@ import {originalFields} from '#services/documents'
 import {paperFields} from '#services/from-paper'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
-import {giverTypes, giftItemKinds, giftOutcomes, giftReportParticulars} from './gift.ts'
+import {giftItemKinds, giftOutcomes, giftReportParticulars, giverTypes} from './gift.ts'
 
 export const loadGiverAgencyOptions = async (db: Reader): Promise<Option[]> =>
   [...(await loadUnitDirectoryOnDate(db)).values()]

@@ -8,12 +8,12 @@ import {giftChanges} from './gift.actions.ts'
 import {
   giftName,
   giftPath,
+  giftPoliciesPath,
   giftReportName,
   giftSubject,
   giftsPath,
-  parseGiftItems,
   missingParticulars,
-  giftPoliciesPath,
+  parseGiftItems,
 } from './gift.ts'
 import {isGiftEditable} from './stage.ts'
 import type {GiftTable} from './tables.ts'

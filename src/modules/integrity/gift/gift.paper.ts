@@ -1,15 +1,15 @@
 // The memorandum in which an official reports a gift.
 import {can, type Deps, type Reader, translator} from '#core'
 import {
-  documentCell,
+  buildMemorandumModel,
   type DocumentBlock,
   type DocumentBody,
-  numericCell,
+  documentCell,
   findOfficeHolderName,
-  buildMemorandumModel,
+  formatOfficePosition,
   formatSignerNameLine,
   loadOfficeNames,
-  formatOfficePosition,
+  numericCell,
   signerPostLines,
 } from '#services/approvals'
 import {
@@ -21,7 +21,7 @@ import {
 } from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {giftById, gifts} from './gift.store.ts'
-import {giftName, giftPath, giftReportName, giftSubject, parseGiftItems, giftPolicySubject} from './gift.ts'
+import {giftName, giftPath, giftPolicySubject, giftReportName, giftSubject, parseGiftItems} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {isGiftEditable, listPossibleGiftRulings} from './stage.ts'
 import type {GiftTable} from './tables.ts'
@@ -104,11 +104,17 @@ export const editableGiftReport: EditableDocument = {
 async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift
   if (!name || !day) {
-    const decider = [formatSignerNameLine(gift.ofGovernor ? null : await findOfficeHolderName(deps, db, 'governor', unitId)), addressee]
+    const decider = [
+      formatSignerNameLine(gift.ofGovernor ? null : await findOfficeHolderName(deps, db, 'governor', unitId)),
+      addressee,
+    ]
     return {decider, deciderSignature: decider}
   }
   const post = await signerPostLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
-  return {decider: [`(${name})`, formatLongThaiDate(day)], deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)]}
+  return {
+    decider: [`(${name})`, formatLongThaiDate(day)],
+    deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)],
+  }
 }
 
 /** Builds the print model of a gift report, laid out like the regulation's form, with the ruling below it. */
@@ -116,10 +122,18 @@ async function giftSheet(deps: Deps, db: Reader, gift: GiftTable, on?: Day) {
   const names = await loadOfficeNames(deps, db, gift.unitId, on)
   const document = await giftReportBody(db, gift)
   const {reporter, post, agency, ruling, outcome, settledOn} = gift
-  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : formatOfficePosition('governor', names)
+  const to =
+    gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : formatOfficePosition('governor', names)
   const title = `รายงานรายละเอียดข้อเท็จจริงเกี่ยวกับการรับของขวัญ${gift.state === 'withdrawn' ? ' (ถอนรายงานแล้ว)' : ''}`
   return {
-    ...buildMemorandumModel({title, day: gift.reportedOn, to, from: agency ?? names.office, document, letter: gift.sentUpLetter}),
+    ...buildMemorandumModel({
+      title,
+      day: gift.reportedOn,
+      to,
+      from: agency ?? names.office,
+      document,
+      letter: gift.sentUpLetter,
+    }),
     back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling

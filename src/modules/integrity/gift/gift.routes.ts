@@ -5,40 +5,47 @@ import {loadOfficeNames} from '#services/approvals'
 import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
 import {duplicateNumberQuestions, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {offerSigners, buildScanOptions, loadSignerNotes, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, loadSignerNotes, offerSigners, wrongScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, isSameFullName} from '#thai'
 import {
+  buildTranslatedOptions,
   type Ctx,
   correctionForm,
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   loadById,
-  buildTranslatedOptions,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   type ShownForm,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {validateRecordedActDate, requireChangeAvailable} from '../record-changes.ts'
+import {requireChangeAvailable, validateRecordedActDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
 import {giftListSource} from './gift.source.ts'
 import {findFirstGiftDate, gifts, listVisibleGifts, selectUnwithdrawnGifts} from './gift.store.ts'
-import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, parseGiftItems, missingParticulars} from './gift.ts'
+import {
+  giftFromPaperPath,
+  giftName,
+  giftPath,
+  giftSubject,
+  giftsPath,
+  missingParticulars,
+  parseGiftItems,
+} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
-import {isGiftReportIssued, canKeepGift, listPossibleGiftRulings} from './stage.ts'
+import {canKeepGift, isGiftReportIssued, listPossibleGiftRulings} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
-
 
 const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
 
@@ -65,7 +72,8 @@ const collapsedSections = {items: /[2-5]$/, family: /^(receiver|relation|knownOn
 
 async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
   const page = await shown.page()
-  const groupOf = (field: string) => Object.entries(collapsedSections).find(([, names]) => names.test(field))?.[0] ?? 'main'
+  const groupOf = (field: string) =>
+    Object.entries(collapsedSections).find(([, names]) => names.test(field))?.[0] ?? 'main'
   const [first, ...folded] = [...Map.groupBy(page.form.list, ({name}) => groupOf(name))].map(([group, list]) => ({
     label: group === 'main' ? null : translatorFor(ctx)(`gift.folded.${group}`),
     list,

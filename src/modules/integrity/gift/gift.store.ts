@@ -1,17 +1,25 @@
 import {
   type Ability,
-  cachedQuery,
-  entity,
   buildNameLookup,
+  cachedQuery,
+  createRowPrecheck,
+  entity,
   type Reader,
   rowById,
   type SqlCondition,
   translator,
   visible,
-  createRowPrecheck,
 } from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
-import {giftName, giftPath, giftSubject, parseGiftItems, missingParticulars, policyPath, giftPolicySubject} from './gift.ts'
+import {
+  giftName,
+  giftPath,
+  giftPolicySubject,
+  giftSubject,
+  missingParticulars,
+  parseGiftItems,
+  policyPath,
+} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const gifts = entity('gift', {
@@ -63,7 +71,8 @@ export async function findFirstGiftDate(db: Reader, ability: Ability): Promise<D
   return (await gifts.all(db, ability).orderBy('receivedOn').limit(1).executeTakeFirst())?.receivedOn
 }
 
-export const selectUnwithdrawnGifts = (db: Reader) => db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
+export const selectUnwithdrawnGifts = (db: Reader) =>
+  db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
 
 export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) =>
   selectUnwithdrawnGifts(db)
@@ -108,7 +117,11 @@ export const listGiftPolicies = (db: Reader, provinceId: string): Promise<GiftPo
  * Lists a year's declared No Gift Policies, earliest first. There can be several, because a new governor may declare
  * the policy again.
  */
-export const listDeclaredGiftPolicies = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>
+export const listDeclaredGiftPolicies = (
+  db: Reader,
+  provinceId: string,
+  fiscalYear: number,
+): Promise<GiftPolicyTable[]> =>
   db
     .selectFrom('giftPolicy')
     .selectAll()

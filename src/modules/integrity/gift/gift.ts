@@ -55,7 +55,8 @@ export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
  * Returns the date from which the time limit for reporting runs. For a gift to a family member, that is when the
  * official learned of it (GF-03).
  */
-export const giftReportingStartDate = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) => knownOn ?? receivedOn
+export const giftReportingStartDate = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) =>
+  knownOn ?? receivedOn
 
 /**
  * Whether an account belongs to an official. Assessors, committee members and administrators may be outsiders, so those
@@ -85,5 +86,7 @@ export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces,
   allow('read', giftPolicySubject, {state: 'declared'})
   allow(['read', 'inspect', 'propose'], giftPolicySubject, ofHr)
   allow(proposerActions, 'Decision', {...ofHr, matter: giftPolicyDocumentType})
-  allow(['read', 'inspect'], giftPolicySubject, {unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]}})
+  allow(['read', 'inspect'], giftPolicySubject, {
+    unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]},
+  })
 }

@@ -6,9 +6,9 @@ import {readSignatureLines} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {giftsOfYear, listDeclaredGiftPolicies} from './gift.store.ts'
-import {giftSubject, giverTypes, giftOutcomes} from './gift.ts'
+import {giftOutcomes, giftSubject, giverTypes} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
-import {splitPolicyParagraphs, giftPolicyTitle} from './policy.paper.ts'
+import {giftPolicyTitle, splitPolicyParagraphs} from './policy.paper.ts'
 import type {GiftTable} from './tables.ts'
 
 const formatLongThaiDate = (day: string) => formatDay(day, 'th', 'long')

@@ -2,7 +2,12 @@
 import type {Deps, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {type paperApprovalFields, type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  type paperApprovalFields,
+  submitForApproval,
+} from '#services/approvals'
 import {markFromPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
@@ -23,9 +28,13 @@ export const defaultGiftPolicyText = [
  * Lists the fiscal years for which a policy can be declared: this year and next, because it is often declared in
  * September for the coming year.
  */
-export const listDeclarablePolicyYears = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
+export const listDeclarablePolicyYears = (today: Day): string[] =>
+  [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
 
-export function validateGiftPolicyDate({fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day}, today: Day): Problem[] {
+export function validateGiftPolicyDate(
+  {fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day},
+  today: Day,
+): Problem[] {
   const isOtherYear = fiscalYear && doneOn && !listDeclarablePolicyYears(doneOn).includes(String(fiscalYear))
   return isOtherYear
     ? [problemAt('doneOn', 'giftPolicy.otherYear', {year: fiscalYear})]
@@ -57,7 +66,11 @@ export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words
 }
 
 /** The input for submitting a policy. `earlier` holds the signature details if it was already signed on paper. */
-type Proposal = Omit<ApprovalRouting, 'note'> & {fiscalYear: number; words: string; earlier?: Input<typeof paperApprovalFields>}
+type Proposal = Omit<ApprovalRouting, 'note'> & {
+  fiscalYear: number
+  words: string
+  earlier?: Input<typeof paperApprovalFields>
+}
 
 /**
  * Submits a year's No Gift Policy for approval. An existing draft or returned policy is reused with the new text.
@@ -73,10 +86,21 @@ export async function proposeGiftPolicy(
   const open = await lockDraft(tx, unitId, fiscalYear)
   const subjectId = await giftPolicies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
   if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
-  return submitForApproval(tx, deps, {matter: giftPolicyDocumentType, subjectId, route, proposedOn, note: null, earlier})
+  return submitForApproval(tx, deps, {
+    matter: giftPolicyDocumentType,
+    subjectId,
+    route,
+    proposedOn,
+    note: null,
+    earlier,
+  })
 }
 
-export async function applyGiftPolicyDecision(tx: Tx, id: string, {state, on, signature = []}: ApprovalResult): Promise<void> {
+export async function applyGiftPolicyDecision(
+  tx: Tx,
+  id: string,
+  {state, on, signature = []}: ApprovalResult,
+): Promise<void> {
   const policy = await giftPolicies.locked(tx, id, null)
   if (state !== 'approved') return giftPolicies.change(tx, policy, {state: 'draft'}, 'returned')
   await giftPolicies.change(

@@ -1,10 +1,17 @@
 // The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
-import {type ApprovalKind, findOfficeHolderName, linesToBlocks, formatSignerNameLine, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {
+  type ApprovalKind,
+  findOfficeHolderName,
+  formatOfficePosition,
+  formatSignerNameLine,
+  linesToBlocks,
+  loadOfficeNames,
+} from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {giftPolicies, giftPolicyById} from './gift.store.ts'
-import {giftPoliciesPath, giftPolicyDocumentType, policyPath, giftPolicySubject} from './gift.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, policyPath} from './gift.ts'
 import {applyGiftPolicyDecision, reopenGiftPolicy} from './policy.actions.ts'
 import type {GiftPolicyTable} from './tables.ts'
 

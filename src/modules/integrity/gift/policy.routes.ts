@@ -1,9 +1,15 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {paperApprovalFields, decisionPath, findOpenDecision, proposedOnField, requestDocumentName} from '#services/approvals'
+import {
+  decisionPath,
+  findOpenDecision,
+  paperApprovalFields,
+  proposedOnField,
+  requestDocumentName,
+} from '#services/approvals'
 import {draftCallout, showIssuedDocument} from '#services/documents'
-import {offerSigners, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, offerSigners} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
@@ -12,8 +18,8 @@ import {
   formGroup,
   loadById,
   loadRecordPanels,
-  plainOptions,
   parseQueryParams,
+  plainOptions,
   type Routes,
   show,
   translatorFor,
@@ -21,9 +27,15 @@ import {
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {giftPolicies, listGiftPolicies} from './gift.store.ts'
-import {giftPoliciesPath, giftPolicyDocumentType, policyPath, giftPolicySubject} from './gift.ts'
-import {validateGiftPolicyDate, proposeGiftPolicy, savePolicyDraft, defaultGiftPolicyText, listDeclarablePolicyYears} from './policy.actions.ts'
-import {splitPolicyParagraphs, giftPolicyApproval, giftPolicyTemplate} from './policy.paper.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, policyPath} from './gift.ts'
+import {
+  defaultGiftPolicyText,
+  listDeclarablePolicyYears,
+  proposeGiftPolicy,
+  savePolicyDraft,
+  validateGiftPolicyDate,
+} from './policy.actions.ts'
+import {giftPolicyApproval, giftPolicyTemplate, splitPolicyParagraphs} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
   field.custom({kind: 'radios', options: plainOptions(years)}, choice(years).transform(Number))
@@ -59,7 +71,11 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
       const taken = earlier.filter(({state}) => state !== 'draft').map(({fiscalYear}) => String(fiscalYear))
       const draft = earlier.find(({id}) => id === parseQueryParams(ctx).draft)
       const fiscalYear = draft ? String(draft.fiscalYear) : years().find((year) => !taken.includes(year))
-      return {fiscalYear, words: (draft ?? earlier[0])?.words ?? defaultGiftPolicyText, route: giftPolicyApproval.routes[0].id}
+      return {
+        fiscalYear,
+        words: (draft ?? earlier[0])?.words ?? defaultGiftPolicyText,
+        route: giftPolicyApproval.routes[0].id,
+      }
     },
     async run(tx, unitId, {asDraft, ...input}) {
       return asDraft
@@ -123,7 +139,11 @@ const policyList = (deps: Deps) =>
     lead: 'giftPolicy.lead',
     allows: (ability) => canSome(ability, 'read', giftPolicySubject),
     async items({ability, t}) {
-      const rows = await giftPolicies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+      const rows = await giftPolicies
+        .all(deps.db, ability)
+        .orderBy('fiscalYear', 'desc')
+        .orderBy('id', 'desc')
+        .execute()
       const items = []
       for (const {id, fiscalYear: year, state, declaredOn} of rows) {
         const approvalRequest = state === 'proposed' ? await findOpenDecision(deps.db, giftPolicySubject, id) : null

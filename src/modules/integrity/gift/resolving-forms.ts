@@ -1,6 +1,6 @@
 import {type Action, can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
-import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
+import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {giftChanges, listWithdrawableGiftSteps} from './gift.actions.ts'
 import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
@@ -9,7 +9,11 @@ import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
  * Finds the form that resolves a compliance result about a gift: the next step that the user may record, or the form
  * that corrects a late step.
  */
-export async function findGiftResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findGiftResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {db} = context.deps
   const {ability} = context.caller
   const path = giftPath(id)

@@ -1,9 +1,19 @@
 import {can, readBatch} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
 import {selectUnwithdrawnGifts} from './gift.store.ts'
-import {giftReportingStartDate, giftName, giftSubject, isGiftReportIncomplete, missingParticulars, giftReportParticulars} from './gift.ts'
+import {
+  giftName,
+  giftReportingStartDate,
+  giftReportParticulars,
+  giftSubject,
+  isGiftReportIncomplete,
+  missingParticulars,
+} from './gift.ts'
 
-const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
+const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({
+  type,
+  label: {th, en},
+})
 
 const subject: Subject = {
   name: 'gift-report',

@@ -3,7 +3,7 @@
 import {type Action, can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import type {Day} from '#thai'
-import {listOpenPostChanges, listInterestsOfOfficials} from '../interest/interest.store.ts'
+import {listInterestsOfOfficials, listOpenPostChanges} from '../interest/interest.store.ts'
 import {awaitsDeclaration, listInterestsToGiveUp, postChangePath, postChangeSubject} from '../interest/interest.ts'
 import {listOpenGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'

@@ -1,15 +1,21 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
-import {loadRuleDeadlines, findRootUnitId} from '#modules/compliance'
+import {findRootUnitId, loadRuleDeadlines} from '#modules/compliance'
 import type {OfficialPositionSummary} from '#modules/personnel'
 import {noteLateEntry} from '#services/from-paper'
 import {type Day, formatDay} from '#thai'
 import type {RequestState, Upload} from '#web'
-import {describeFilingTimeliness, checkFilingTimeliness} from '../appeal/appeal.ts'
+import {checkFilingTimeliness, describeFilingTimeliness} from '../appeal/appeal.ts'
 import {createDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
-import {addDocketBar, assignDocketDuty, refreshDocketAccess, isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
+import {
+  addDocketBar,
+  assignDocketDuty,
+  isBarredFromDocket,
+  isSameDocketPerson,
+  refreshDocketAccess,
+} from '../docket/guard.ts'
 import {hasActiveCaseManager} from '../docket/readers.store.ts'
 import {disciplineParameters} from '../law.ts'
 import * as ask from '../step/ask.ts'
@@ -38,7 +44,10 @@ export async function loadGrievanceForm({db, ability, today}: {db: Reader; abili
   return {where, asks}
 }
 
-const toPersonRef = ({officialId = null, name}: Pick<OfficialPositionSummary, 'name'> & {officialId?: string | null}) => ({
+const toPersonRef = ({
+  officialId = null,
+  name,
+}: Pick<OfficialPositionSummary, 'name'> & {officialId?: string | null}) => ({
   officialId,
   accountId: null,
   name,

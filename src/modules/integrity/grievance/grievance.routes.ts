@@ -3,7 +3,7 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {filterUploadsByField} from '#services/files'
 import {type Fields, field, formGroup, type Routes} from '#web'
 import {complaintsPath, docketPath} from '../docket/docket.ts'
-import {questionsToFields, getInitialAnswers} from '../step/step-form.ts'
+import {getInitialAnswers, questionsToFields} from '../step/step-form.ts'
 import {fileGrievance, loadGrievanceForm} from './grievance.actions.ts'
 import {newGrievancePath} from './grievance.ts'
 

@@ -2,11 +2,11 @@
 // (s.122, s.123).
 import {civilServiceAct} from '../acts.ts'
 import {type DocketStepDetails, grievanceCauses} from '../docket/details.ts'
-import {findLastStep, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {buildParagraphBlocks} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepFactsBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, nextStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
@@ -26,7 +26,8 @@ export const grievanceDeciders = {
   highest: 'commission',
 } as const satisfies Record<Cause, string>
 
-const getFilingDetails = (now: DocketSnapshot): Partial<DocketStepDetails['grievance-filed']> => findLastStep(now, 'grievance-filed')?.details ?? {}
+const getFilingDetails = (now: DocketSnapshot): Partial<DocketStepDetails['grievance-filed']> =>
+  findLastStep(now, 'grievance-filed')?.details ?? {}
 const getGrievanceDecider = (now: DocketSnapshot) => grievanceDeciders[getFilingDetails(now).cause ?? 'below']
 const isGrievanceOpen = (now: DocketSnapshot) =>
   deriveProceedingsState(now) === 'grieved' && now.proposed.every(({kind}) => !kind.startsWith('grievance-'))
@@ -55,7 +56,8 @@ export const grievanceSentStep = defineStepKind({
   ...commonStepOptions,
   kind: 'grievance-sent',
   signed: 'past-governor',
-  when: (now) => isOpenForStep(now, 'grievance-sent') && (getGrievanceDecider(now) === 'governor' ? 'possible' : 'next'),
+  when: (now) =>
+    isOpenForStep(now, 'grievance-sent') && (getGrievanceDecider(now) === 'governor' ? 'possible' : 'next'),
   words: 'optional',
   asks(at) {
     const decider = getGrievanceDecider(at)

@@ -7,22 +7,45 @@ import {civilServiceAct, disciplinaryRegulation} from '../acts.ts'
 import {determineProceedingsBasis, isSeriousOffence} from '../branch/basis.ts'
 import type {InquiryMember} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
-import {deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {civilServant, isOutsideGovernorAuthority, findJointInquiryAuthority} from '../power/power.ts'
+import {civilServant, findJointInquiryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {signerNamePlaceholder} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, nextStepIf, type ReportFieldError, defineStepKind} from '../step/step.ts'
+import {
+  type DocketSnapshot,
+  type DocketStepContext,
+  defineStepKind,
+  nextStepIf,
+  type ReportFieldError,
+} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {syncInquiryMembers} from './follow.ts'
-import {findCompositionFaults, type InquiryCompositionFault, findCurrentInquiry, filterStepsByKind} from './members.ts'
-import {describeMembers, inquiryFieldLabels, getMemberFieldName, resolveEnteredMembers, validateAppointees, buildInquiryProblem} from './naming.ts'
+import {validateWitnessAnonymity} from './anonymity.ts'
+import {
+  buildInquiryProblem,
+  describeMembers,
+  getMemberFieldName,
+  inquiryFieldLabels,
+  resolveEnteredMembers,
+  validateAppointees,
+} from './appointees.ts'
+import {syncInquiryMembers} from './member-sync.ts'
+import {filterStepsByKind, findCompositionFaults, findCurrentInquiry, type InquiryCompositionFault} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
-import {isInvestigating, isMinorCaseWithoutCommittee, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {validateWitnessAnonymity} from './unnamed.ts'
-import {formatAccusedList, formatOffenceGravity, joinThaiNames, buildMemberListBlocks, buildHeadedSection, buildInquiryOrderPreamble} from './wording.ts'
-
-
+import {
+  findActiveInquiryCommittee,
+  isInvestigating,
+  isMinorCaseWithoutCommittee,
+  requireInquiryCommittee,
+} from './stage.ts'
+import {
+  buildHeadedSection,
+  buildInquiryOrderPreamble,
+  buildMemberListBlocks,
+  formatAccusedList,
+  formatOffenceGravity,
+  joinThaiNames,
+} from './wording.ts'
 
 type PositionRank = Pick<InquiryMember, 'positionType' | 'positionLevel'>
 
@@ -47,7 +70,11 @@ const isJointAppointment = (accused: readonly AccusedTable[]): boolean =>
  * Builds the form questions for the committee's seats. No single question is required, because an empty seat is
  * reported together with all other composition faults.
  */
-function buildCompositionQuestions({fromPaper}: DocketStepContext, joint: boolean, before: readonly InquiryMember[] = []) {
+function buildCompositionQuestions(
+  {fromPaper}: DocketStepContext,
+  joint: boolean,
+  before: readonly InquiryMember[] = [],
+) {
   const first = (name: string) =>
     before
       .filter((member) => getMemberFieldName(member) === name)
@@ -61,9 +88,12 @@ function buildCompositionQuestions({fromPaper}: DocketStepContext, joint: boolea
     ...(joint && {outside: ask.optionalLines(4000, {...seat('outside', true), rows: 2})}),
     secretary: ask.optionalText(240, seat('secretary')),
     qualified: ask.optionalText(240, inquiryFieldLabels('qualified')),
-    qualification: ask.optionalSingleChoice(ask.translatedChoices('inquiry.qualification', ['degree', 'training', 'experience']), {
-      label: 'inquiry.field.qualification',
-    }),
+    qualification: ask.optionalSingleChoice(
+      ask.translatedChoices('inquiry.qualification', ['degree', 'training', 'experience']),
+      {
+        label: 'inquiry.field.qualification',
+      },
+    ),
     ...(fromPaper && {asSigned: ask.flag(inquiryFieldLabels('asSigned'))}),
   }
 }
@@ -75,14 +105,20 @@ type CompositionInput = Parameters<typeof resolveEnteredMembers>[1] & {
   qualification: string | null
 }
 
-async function isChairBelow(at: DocketStepContext, members: readonly InquiryMember[], accused: readonly AccusedTable[]): Promise<boolean> {
+async function isChairBelow(
+  at: DocketStepContext,
+  members: readonly InquiryMember[],
+  accused: readonly AccusedTable[],
+): Promise<boolean> {
   const chair = members.find(({capacity}) => capacity === 'chair')
   const posts = await loadOfficialPositionsOnDate(
     at.db,
     accused.flatMap(({officialId}) => officialId ?? []),
     at.today,
   )
-  return accused.some((who) => chair && isChairRankedBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who))
+  return accused.some(
+    (who) => chair && isChairRankedBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who),
+  )
 }
 
 async function parseComposition(
@@ -94,8 +130,11 @@ async function parseComposition(
 ) {
   const members = await resolveEnteredMembers(at, input, refuse, before)
   const {qualified, qualification, rankConfirmed, asSigned = false} = input
-  const matchingMembers = members.filter(({name}) => qualified !== null && isSameFullName(name, qualified.replace(/\s*\(.*\)$/, '')))
-  if (qualified !== null && matchingMembers.length === 0) refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
+  const matchingMembers = members.filter(
+    ({name}) => qualified !== null && isSameFullName(name, qualified.replace(/\s*\(.*\)$/, '')),
+  )
+  if (qualified !== null && matchingMembers.length === 0)
+    refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
   if (qualified !== null && qualification === null) refuse('qualification', 'inquiry.problem.noQualification')
   return {
     members: members.map((member) => (member === matchingMembers[0] ? {...member, qualified: true} : member)),
@@ -133,7 +172,11 @@ type Composition = {
  * which may have changed since the order was drafted. The rank of a `sittingChair` was checked earlier and is not
  * compared again.
  */
-async function validateComposition(at: DocketStepContext, order: Composition, sittingChair?: InquiryMember): Promise<Problem[]> {
+async function validateComposition(
+  at: DocketStepContext,
+  order: Composition,
+  sittingChair?: InquiryMember,
+): Promise<Problem[]> {
   const {members, rankConfirmed, asSigned, fewest, accused} = order
   const ids = [...members, ...accused].flatMap(({officialId}) => officialId ?? [])
   const posts = await loadOfficialPositionsOnDate(at.db, ids, at.today)
@@ -142,7 +185,8 @@ async function validateComposition(at: DocketStepContext, order: Composition, si
   for (const member of members) {
     const {personnelType = civilServant, status} = today(member) ?? {}
     const {name} = member
-    if (personnelType !== civilServant) problems.push(buildInquiryProblem(getMemberFieldName(member), 'noCivilServant', {name}))
+    if (personnelType !== civilServant)
+      problems.push(buildInquiryProblem(getMemberFieldName(member), 'noCivilServant', {name}))
     if (status === 'พักราชการ') problems.push(buildInquiryProblem(getMemberFieldName(member), 'suspended', {name}))
   }
   const chair = members.find(({capacity, key}) => capacity === 'chair' && key !== sittingChair?.key)
@@ -181,14 +225,17 @@ function listInquiryCandidates(now: DocketSnapshot): {who: AccusedTable; needed:
   })
 }
 
-const selectAccusedByIds = ({accused}: DocketSnapshot, ids: readonly string[]) => accused.filter(({id}) => ids.includes(id))
+const selectAccusedByIds = ({accused}: DocketSnapshot, ids: readonly string[]) =>
+  accused.filter(({id}) => ids.includes(id))
 
 function validateAppointingAuthority(now: DocketSnapshot, ids: readonly string[]): Problem[] {
   const accused = selectAccusedByIds(now, ids)
   const open = listInquiryCandidates(now).map(({who}) => who.id)
   const {appointer} = findJointInquiryAuthority({accused})
   const left = (findActiveInquiryCommittee(now)?.accused ?? []).filter(({id}) => !ids.includes(id))
-  const isOurs = isJointAppointment(accused) ? !accused.every(isOutsideGovernorAuthority) : appointer === null || appointer === 'governor'
+  const isOurs = isJointAppointment(accused)
+    ? !accused.every(isOutsideGovernorAuthority)
+    : appointer === null || appointer === 'governor'
   return [
     ...(ids.every((id) => open.includes(id)) ? [] : [{field: 'accused', message: {key: 'docket.problem.overtaken'}}]),
     ...left.map(({name}) => buildInquiryProblem('accused', 'staysInInquiry', {name})),
@@ -196,7 +243,8 @@ function validateAppointingAuthority(now: DocketSnapshot, ids: readonly string[]
   ]
 }
 
-const buildCoSigner = (together: string | null | undefined) => (together ? {signers: [[signerNamePlaceholder, together]]} : {})
+const buildCoSigner = (together: string | null | undefined) =>
+  together ? {signers: [[signerNamePlaceholder, together]]} : {}
 
 export const inquiryOrderedStep = defineStepKind({
   kind: 'inquiry-ordered',
@@ -207,7 +255,10 @@ export const inquiryOrderedStep = defineStepKind({
   when(now) {
     const candidates = listInquiryCandidates(now)
     if (candidates.length === 0) return false
-    return nextStepIf(!findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) || 'possible'
+    return (
+      nextStepIf(!findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) ||
+      'possible'
+    )
   },
   letter: 'optional',
   isOrder: true,
@@ -215,13 +266,18 @@ export const inquiryOrderedStep = defineStepKind({
   asks(at) {
     const candidates = listInquiryCandidates(at)
     const accused = candidates.map(({who}) => who)
-    const due = [...(findActiveInquiryCommittee(at)?.accused ?? []), ...candidates.flatMap(({who, needed}) => (needed ? who : []))]
+    const due = [
+      ...(findActiveInquiryCommittee(at)?.accused ?? []),
+      ...candidates.flatMap(({who, needed}) => (needed ? who : [])),
+    ]
     const choices = candidates.map(({who, serious}) => ({
       value: who.id,
       label: who.name,
       help: `วินัย${formatOffenceGravity(serious)}`,
     }))
-    const joint = accused.some((one) => accused.some((other) => isJointAppointment(one === other ? [one] : [one, other])))
+    const joint = accused.some((one) =>
+      accused.some((other) => isJointAppointment(one === other ? [one] : [one, other])),
+    )
     return {
       accused: ask.multipleChoice(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
       words: ask.lines(2000, {rows: 3}),
@@ -248,7 +304,11 @@ export const inquiryOrderedStep = defineStepKind({
     }
   },
   async problems(at, {details}) {
-    const order = {...details, fewest: await loadDisciplineParameter(at, 'leastMembers'), accused: selectAccusedByIds(at, details.accusedIds)}
+    const order = {
+      ...details,
+      fewest: await loadDisciplineParameter(at, 'leastMembers'),
+      accused: selectAccusedByIds(at, details.accusedIds),
+    }
     return [...validateAppointingAuthority(at, details.accusedIds), ...(await validateComposition(at, order))]
   },
   says: (at, {details}, answers) => [
@@ -302,7 +362,12 @@ export const membersChangedStep = defineStepKind({
   isOrder: true,
   words: 'required',
   own: ['words'],
-  asks: (at) => buildCompositionQuestions(at, requireInquiryCommittee(at).order.details.together !== undefined, requireInquiryCommittee(at).members),
+  asks: (at) =>
+    buildCompositionQuestions(
+      at,
+      requireInquiryCommittee(at).order.details.together !== undefined,
+      requireInquiryCommittee(at).members,
+    ),
   async details(at, input, refuse) {
     const {members, accused} = requireInquiryCommittee(at)
     const order = await parseComposition(at, input, refuse, accused, members)
@@ -311,7 +376,8 @@ export const membersChangedStep = defineStepKind({
         .map(({key, capacity, qualified}) => `${key} ${capacity} ${qualified}`)
         .sort()
         .join()
-    if (requireInquiryCommittee(at).fit && seats(order.members) === seats(members)) refuse('members', 'inquiry.problem.unchanged')
+    if (requireInquiryCommittee(at).fit && seats(order.members) === seats(members))
+      refuse('members', 'inquiry.problem.unchanged')
     return order
   },
   async problems(at, {details}) {

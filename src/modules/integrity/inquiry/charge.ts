@@ -4,24 +4,46 @@ import {headingBlock, textBlock} from '#services/approvals'
 import {addDays} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep} from '../docket/standing.ts'
+import {findLastStep} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {validateWitnessAnonymity} from './anonymity.ts'
+import {
+  buildInquiryMemberChoices,
+  buildInquiryProblem,
+  inquiryFieldLabels,
+  selectMembersByKeys,
+  validateMembersStillEligible,
+} from './appointees.ts'
 import {findOrderService} from './informing.ts'
 import {filterStepsByKind} from './members.ts'
-import {inquiryFieldLabels, selectMembersByKeys, buildInquiryMemberChoices, buildInquiryProblem, validateMembersStillEligible} from './naming.ts'
 import {moveDeadlineToWorkingDay} from './numbers.ts'
-import {getHearingProgress, isMinorCaseWithoutCommittee, listInquiryMeetings, findOpinionMeeting, findActiveInquiryCommittee} from './stage.ts'
-import {validateWitnessAnonymity} from './unnamed.ts'
-import {dottedBlank, formatOffenceGravity, buildHeadedSection, loadProvinceTitles, buildMemberSignatures, buildInquiryOrderPreamble} from './wording.ts'
+import {
+  findActiveInquiryCommittee,
+  findOpinionMeeting,
+  getHearingProgress,
+  isMinorCaseWithoutCommittee,
+  listInquiryMeetings,
+} from './stage.ts'
+import {
+  buildHeadedSection,
+  buildInquiryOrderPreamble,
+  buildMemberSignatures,
+  dottedBlank,
+  formatOffenceGravity,
+  loadProvinceTitles,
+} from './wording.ts'
 
-const canHearingProceed = (now: DocketSnapshot): boolean => findActiveInquiryCommittee(now)?.fit ?? isMinorCaseWithoutCommittee(now)
+const canHearingProceed = (now: DocketSnapshot): boolean =>
+  findActiveInquiryCommittee(now)?.fit ?? isMinorCaseWithoutCommittee(now)
 
-const findLastHearingStep = <K extends 'charged' | 'charge-served' | 'heard'>(now: DocketSnapshot, kind: K): DocketStep<K> | undefined =>
-  filterStepsByKind(getHearingProgress(now), kind).at(-1)
+const findLastHearingStep = <K extends 'charged' | 'charge-served' | 'heard'>(
+  now: DocketSnapshot,
+  kind: K,
+): DocketStep<K> | undefined => filterStepsByKind(getHearingProgress(now), kind).at(-1)
 
 export const chargeIssuedStep = defineStepKind({
   kind: 'charged',
@@ -31,13 +53,16 @@ export const chargeIssuedStep = defineStepKind({
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (!canHearingProceed(now)) return false
-    if (committee && !(listInquiryMeetings(committee, 'charge').length > 0 && findOrderService(committee, now.who))) return false
+    if (committee && !(listInquiryMeetings(committee, 'charge').length > 0 && findOrderService(committee, now.who)))
+      return false
     if (committee && !committee.working.some(({capacity}) => capacity === 'chair')) return false
     return nextStepIf(!getHearingProgress(now).stage && !(committee && findOpinionMeeting(committee))) || 'possible'
   },
   letter: 'optional',
   own: ['words'],
-  earliest: (now) => (listInquiryMeetings(findActiveInquiryCommittee(now), 'charge')[0] ?? findLastStep(now, 'grounds-decided', 'anew'))?.onDay,
+  earliest: (now) =>
+    (listInquiryMeetings(findActiveInquiryCommittee(now), 'charge')[0] ?? findLastStep(now, 'grounds-decided', 'anew'))
+      ?.onDay,
   asks(at) {
     const others = findActiveInquiryCommittee(at)?.working.filter(({capacity}) => capacity !== 'chair')
     return {
@@ -47,7 +72,9 @@ export const chargeIssuedStep = defineStepKind({
       words: ask.lines(20_000, {rows: 6}),
       namesChecked: ask.flag(inquiryFieldLabels('namesChecked')),
       answerDays: ask.number(1, 90, {help: 'inquiry.help.answerDays'}),
-      ...(others && {signers: ask.multipleChoice(buildInquiryMemberChoices(others), {first: others.map(({key}) => key)})}),
+      ...(others && {
+        signers: ask.multipleChoice(buildInquiryMemberChoices(others), {first: others.map(({key}) => key)}),
+      }),
     }
   },
   details(at, {act, whenWhere, section, words: text, answerDays, signers, namesChecked}, refuse) {
@@ -66,7 +93,10 @@ export const chargeIssuedStep = defineStepKind({
       ? await buildInquiryOrderPreamble(at, committee.order)
       : `ด้วยกรณีมีมูลที่ควรกล่าวหาว่ามีการกระทำผิดวินัย${formatOffenceGravity(false)} อาศัยอำนาจตามความในมาตรา 92 แห่ง${civilServiceAct}`
     const members = committee?.members ?? []
-    const signers = [...members.filter(({capacity}) => capacity === 'chair'), ...selectMembersByKeys(members, input.signers ?? [])]
+    const signers = [
+      ...members.filter(({capacity}) => capacity === 'chair'),
+      ...selectMembersByKeys(members, input.signers ?? []),
+    ]
     return {
       form: 'record',
       title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${findLastHearingStep(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,

@@ -7,10 +7,10 @@ import {docketPath} from '../docket/docket.ts'
 import {isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
+import {memberToPerson} from './appointees.ts'
 import {findOrderService} from './informing.ts'
-import {listCurrentCommitteeFaults, listMemberObjections, filterStepsByKind} from './members.ts'
-import {memberToPerson} from './naming.ts'
-import {findLatestFactFinding, type InquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
+import {filterStepsByKind, listCurrentCommitteeFaults, listMemberObjections} from './members.ts'
+import {findActiveInquiryCommittee, findLatestFactFinding, type InquiryCommittee} from './stage.ts'
 import {formatMemberSeat} from './wording.ts'
 
 export const orderReceiptPath = (docketId: string): string => `${docketPath(docketId)}/order-receipt`
@@ -18,7 +18,14 @@ export const orderReceiptPath = (docketId: string): string => `${docketPath(dock
 type MemberStatus = 'working' | 'resting' | 'barred' | 'out'
 const tones = {working: 'good', resting: 'attention', barred: 'attention', out: 'neutral'}
 
-function buildMemberRow(opened: AuthorisedDossier, member: InquiryMember, all: InquiryMember[], state: MemberStatus, note: string | null, t: Translate) {
+function buildMemberRow(
+  opened: AuthorisedDossier,
+  member: InquiryMember,
+  all: InquiryMember[],
+  state: MemberStatus,
+  note: string | null,
+  t: Translate,
+) {
   const person = memberToPerson(member)
   const shown = state === 'working' && isBarredFromDocket(opened, person) ? 'barred' : state
   const hasAccount = opened.duties.some((duty) => duty.accountId !== null && isSameDocketPerson(duty, person))
@@ -54,7 +61,9 @@ function committeeRows(opened: AuthorisedDossier, committee: InquiryCommittee, t
       return buildMemberRow(opened, member, named, open ? 'resting' : 'working', note, t)
     }
     const why = t(ended?.state === 'upheld' ? 'inquiry.outcome.upheld' : 'inquiry.why.undecided')
-    const note = ended?.endedOn ? t('inquiry.panel.outSince', {day: ended.endedOn, why}) : describeRemovalReason(opened, member, t)
+    const note = ended?.endedOn
+      ? t('inquiry.panel.outSince', {day: ended.endedOn, why})
+      : describeRemovalReason(opened, member, t)
     return buildMemberRow(opened, member, named, 'out', note, t)
   })
 }
@@ -82,7 +91,14 @@ function buildInvestigatorsModel(opened: AuthorisedDossier, t: Translate) {
   if (!finding?.open) return null
   const named = finding.order.details.members
   const members = named.map((member) =>
-    buildMemberRow(opened, member, named, finding.members.includes(member) ? 'working' : 'out', describeRemovalReason(opened, member, t), t),
+    buildMemberRow(
+      opened,
+      member,
+      named,
+      finding.members.includes(member) ? 'working' : 'out',
+      describeRemovalReason(opened, member, t),
+      t,
+    ),
   )
   return {title: t('inquiry.panel.finders'), faults: null, members, receipts: []}
 }
@@ -90,6 +106,8 @@ function buildInvestigatorsModel(opened: AuthorisedDossier, t: Translate) {
 export const inquiryCommitteeSection: DocketSection = async ({deps, opened, t}) => {
   const today = deps.clock.today()
   const committee = findActiveInquiryCommittee({...opened, today})
-  const bodies = [committee && committeeModel(opened, committee, today, t), buildInvestigatorsModel(opened, t)].filter(Boolean)
+  const bodies = [committee && committeeModel(opened, committee, today, t), buildInvestigatorsModel(opened, t)].filter(
+    Boolean,
+  )
   return bodies.length > 0 ? {view: 'integrity/inquiry/_committee', model: {bodies}} : null
 }

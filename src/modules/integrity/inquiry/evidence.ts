@@ -7,7 +7,7 @@ import {isFinalDocketState} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {possibleStepIf, defineStepKind} from '../step/step.ts'
+import {defineStepKind, possibleStepIf} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
 
 export const evidenceStep = defineStepKind({
@@ -39,7 +39,9 @@ export const evidenceStep = defineStepKind({
 export function buildEvidenceBlocks(dossier: Dossier): DocumentBlock[] {
   const heard = filterStepsByKind(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
     const name = details.witness?.name ?? dossier.accused.find(({id}) => id === accusedId)?.name ?? ''
-    return textBlock(`${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${formatDocketDocumentDate(onDay)}`)
+    return textBlock(
+      `${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${formatDocketDocumentDate(onDay)}`,
+    )
   })
   const received = filterStepsByKind(dossier, 'evidence').flatMap(
     ({onDay, details: {item = '', from = '', files = []}}, at): DocumentBlock[] => [

@@ -6,14 +6,27 @@ import {loadDisciplineLaw} from '../law.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketStepContext, nextStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, nextStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {
+  describeMembers,
+  inquiryFieldLabels,
+  resolveEnteredMembers,
+  validateAppointees,
+  validateMembersStillEligible,
+} from './appointees.ts'
 import {buildEvidenceBlocks} from './evidence.ts'
-import {syncInquiryMembers} from './follow.ts'
+import {syncInquiryMembers} from './member-sync.ts'
 import {filterStepsByKind} from './members.ts'
-import {describeMembers, inquiryFieldLabels, resolveEnteredMembers, validateAppointees, validateMembersStillEligible} from './naming.ts'
-import {listActiveInvestigators, findLatestFactFinding, hasExcludedMember, isInvestigating} from './stage.ts'
-import {formatAccusedList, buildMemberListBlocks, formatInquiryOrderCitation, buildHeadedSection, loadProvinceTitles, buildMemberSignatures} from './wording.ts'
+import {findLatestFactFinding, hasExcludedMember, isInvestigating, listActiveInvestigators} from './stage.ts'
+import {
+  buildHeadedSection,
+  buildMemberListBlocks,
+  buildMemberSignatures,
+  formatAccusedList,
+  formatInquiryOrderCitation,
+  loadProvinceTitles,
+} from './wording.ts'
 
 const describeAllegation = ({accused, docket}: DocketStepContext) =>
   `${accused.length > 0 ? `มีการกล่าวหา ${formatAccusedList(accused)}` : 'มีกรณีเป็นที่สงสัยว่ามีการกระทำผิดวินัย'} ในเรื่อง ${docket.title}`
@@ -78,7 +91,8 @@ export const factFindingReportedStep = defineStepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'inquire',
-  when: (now) => nextStepIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
+  when: (now) =>
+    nextStepIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
   letter: 'optional',
   files: 'optional',
   own: ['words'],

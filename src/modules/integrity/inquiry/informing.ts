@@ -2,13 +2,20 @@
 import {textBlock} from '#services/approvals'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketStepContext, nextStepIf, type StepDocument, defineStepKind} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, nextStepIf, type StepDocument} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
-import {type InquiryCommittee, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {dottedBlank, buildMemberListBlocks, formatInquiryOrderCitation, loadProvinceTitles, buildMemberSignatures, buildInquiryOrderPreamble} from './wording.ts'
+import {findActiveInquiryCommittee, type InquiryCommittee, requireInquiryCommittee} from './stage.ts'
+import {
+  buildInquiryOrderPreamble,
+  buildMemberListBlocks,
+  buildMemberSignatures,
+  dottedBlank,
+  formatInquiryOrderCitation,
+  loadProvinceTitles,
+} from './wording.ts'
 
 export const chairInformedStep = defineStepKind({
   kind: 'chair-informed',
@@ -39,10 +46,15 @@ export const chairInformedStep = defineStepKind({
   },
 })
 
-const latestOrder = (committee: InquiryCommittee) => filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').at(-1) as DocketStep
+const latestOrder = (committee: InquiryCommittee) =>
+  filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').at(-1) as DocketStep
 
 /** Finds the step in which `order`, or a later order, was served on the accused `who`. */
-export const findOrderService = (committee: InquiryCommittee, who: AccusedTable | null, order = latestOrder(committee)) =>
+export const findOrderService = (
+  committee: InquiryCommittee,
+  who: AccusedTable | null,
+  order = latestOrder(committee),
+) =>
   filterStepsByKind({steps: committee.steps.slice(committee.steps.indexOf(order))}, 'order-served').find(
     ({accusedId}) => accusedId === who?.id,
   )
@@ -55,7 +67,8 @@ export async function buildOrderReceipt(at: DocketStepContext): Promise<StepDocu
   const committee = requireInquiryCommittee(at)
   const latest = latestOrder(committee)
   const {province} = await loadProvinceTitles(at)
-  const changed = latest === committee.order ? '' : ` ต่อมามี${formatInquiryOrderCitation(province, latest)} เปลี่ยนแปลงกรรมการสอบสวน`
+  const changed =
+    latest === committee.order ? '' : ` ต่อมามี${formatInquiryOrderCitation(province, latest)} เปลี่ยนแปลงกรรมการสอบสวน`
   return {
     form: 'record',
     title: 'ใบรับทราบคำสั่งแต่งตั้งคณะกรรมการสอบสวน',
@@ -65,7 +78,9 @@ export async function buildOrderReceipt(at: DocketStepContext): Promise<StepDocu
       textBlock(
         `ผู้ถูกกล่าวหามีสิทธิคัดค้านกรรมการสอบสวน โดยทำเป็นหนังสือแสดงข้อเท็จจริงที่เป็นเหตุแห่งการคัดค้าน ยื่นต่อผู้สั่งแต่งตั้งภายใน ${await loadDisciplineParameter(at, 'objectDays')} วันนับแต่วันทราบคำสั่งหรือวันทราบเหตุ เมื่อกรรมการผู้นั้น`,
       ),
-      textBlock(objectionGrounds.map((ground, place) => `(${place + 1}) ${thai(`inquiry.ground.${ground}`)}`).join(' ')),
+      textBlock(
+        objectionGrounds.map((ground, place) => `(${place + 1}) ${thai(`inquiry.ground.${ground}`)}`).join(' '),
+      ),
     ],
     closing: `ข้าพเจ้าได้รับทราบคำสั่งและสิทธิคัดค้านข้างต้น และได้รับสำเนาคำสั่งไว้หนึ่งฉบับแล้ว เมื่อวันที่ ${dottedBlank}`,
     signers: [
@@ -94,7 +109,10 @@ export const orderServedStep = defineStepKind({
   details: (_at, input, refuse) => buildServiceDetails('order', input, refuse),
   says: buildServiceSummary,
   async paper(at, {onDay, details}, {witness, posted}) {
-    const cited = formatInquiryOrderCitation((await loadProvinceTitles(at)).province, latestOrder(requireInquiryCommittee(at)))
+    const cited = formatInquiryOrderCitation(
+      (await loadProvinceTitles(at)).province,
+      latestOrder(requireInquiryCommittee(at)),
+    )
     return {
       form: 'record',
       title: 'บันทึกการแจ้งคำสั่งแก่ผู้ถูกกล่าวหา',

@@ -2,29 +2,29 @@ import {disciplinaryRegulation} from '../acts.ts'
 import {determineProceedingsBasis} from '../branch/basis.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketSnapshot, possibleStepIf, type StepKind, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, possibleStepIf, type StepKind} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {buildInquiryProblem} from './appointees.ts'
 import {inquiryOrderedStep, membersChangedStep} from './appointing.ts'
 import {chargeIssuedStep, chargeServedStep, defenceHeardStep} from './charge.ts'
 import {evidenceStep} from './evidence.ts'
 import {factFindingOrderedStep, factFindingReportedStep} from './fact-finding.ts'
-import {syncInquiryMembers} from './follow.ts'
 import {chairInformedStep, orderServedStep} from './informing.ts'
-import {delayReportedStep, timeExtendedStep, naccNotifiedStep} from './letters.ts'
+import {delayReportedStep, naccNotifiedStep, timeExtendedStep} from './letters.ts'
 import {inquiryMeetingStep, statementTakenStep} from './meeting.ts'
+import {syncInquiryMembers} from './member-sync.ts'
 import {filterStepsByKind} from './members.ts'
-import {buildInquiryProblem} from './naming.ts'
-import {memberRemovedStep, memberObjectionStep, objectionAnsweredStep, objectionDecidedStep} from './objection.ts'
+import {memberObjectionStep, memberRemovedStep, objectionAnsweredStep, objectionDecidedStep} from './objection.ts'
 import {inquiryReportedStep} from './report.ts'
-import {listAccusedUnderInquiry, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {formatAccusedList, buildHeadedSection, buildInquiryOrderPreamble} from './wording.ts'
-
+import {findActiveInquiryCommittee, listAccusedUnderInquiry, requireInquiryCommittee} from './stage.ts'
+import {buildHeadedSection, buildInquiryOrderPreamble, formatAccusedList} from './wording.ts'
 
 /**
  * Lists the accused on whom the latest committee has reported and whose case is still undecided. The governor can order
  * a further inquiry into them, independently or at the request of the อ.ก.พ.
  */
-const listAccusedAwaitingDecision = (now: DocketSnapshot) => listAccusedUnderInquiry(now, ['report']).filter((who) => determineProceedingsBasis({...now, who}) === 'inquiry')
+const listAccusedAwaitingDecision = (now: DocketSnapshot) =>
+  listAccusedUnderInquiry(now, ['report']).filter((who) => determineProceedingsBasis({...now, who}) === 'inquiry')
 
 const inquiryResumedStep = defineStepKind({
   kind: 'inquiry-resumed',
@@ -50,7 +50,9 @@ const inquiryResumedStep = defineStepKind({
   },
   async paper(at, {details: {accusedIds}, words: wording}) {
     const committee = requireInquiryCommittee(at)
-    const reportDay = formatDocketDocumentDate(filterStepsByKind(committee, 'inquiry-reported').at(-1)?.onDay ?? at.today)
+    const reportDay = formatDocketDocumentDate(
+      filterStepsByKind(committee, 'inquiry-reported').at(-1)?.onDay ?? at.today,
+    )
     const accused = formatAccusedList(at.accused.filter(({id}) => accusedIds.includes(id)))
     return {
       form: 'order',

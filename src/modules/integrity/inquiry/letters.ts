@@ -4,16 +4,28 @@
 import {antiCorruptionAct, disciplinaryRegulation} from '../acts.ts'
 import {isCorruptionCase} from '../branch/basis.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepFactsBlock, formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {type Inquiry, findCurrentInquiry, filterStepsByKind} from './members.ts'
-import {buildInquiryProblem} from './naming.ts'
+import {buildInquiryProblem} from './appointees.ts'
+import {filterStepsByKind, findCurrentInquiry, type Inquiry} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
-import {isMinorCaseWithoutCommittee, listInquiryMeetings, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {formatAccusedList, joinThaiNames, formatInquiryOrderCitation, buildHeadedSection, loadProvinceTitles, buildInquiryOrderPreamble} from './wording.ts'
+import {
+  findActiveInquiryCommittee,
+  isMinorCaseWithoutCommittee,
+  listInquiryMeetings,
+  requireInquiryCommittee,
+} from './stage.ts'
+import {
+  buildHeadedSection,
+  buildInquiryOrderPreamble,
+  formatAccusedList,
+  formatInquiryOrderCitation,
+  joinThaiNames,
+  loadProvinceTitles,
+} from './wording.ts'
 
 /**
  * Groups the accused by the time limit that can be extended for them: the committee's inquiry or the governor's
@@ -26,13 +38,15 @@ function groupAccusedByTimeLimit(now: DocketSnapshot) {
     const whose = {...now, who}
     return (
       isMinorCaseWithoutCommittee(whose) ||
-      (deriveProceedingsState(whose) === 'report' && filterStepsByKind(findCurrentInquiry(whose), 'inquiry-reported').length > 0)
+      (deriveProceedingsState(whose) === 'report' &&
+        filterStepsByKind(findCurrentInquiry(whose), 'inquiry-reported').length > 0)
     )
   })
   return {inquiry: begun ? committee.accused : [], decision}
 }
 
-const listExtendableTimeLimits = (now: DocketSnapshot) => (['inquiry', 'decision'] as const).filter((of) => groupAccusedByTimeLimit(now)[of].length > 0)
+const listExtendableTimeLimits = (now: DocketSnapshot) =>
+  (['inquiry', 'decision'] as const).filter((of) => groupAccusedByTimeLimit(now)[of].length > 0)
 
 export const timeExtendedStep = defineStepKind({
   kind: 'extended',
@@ -53,9 +67,12 @@ export const timeExtendedStep = defineStepKind({
     }
   },
   details: (at, {of, days}) => ({of, days, accusedIds: groupAccusedByTimeLimit(at)[of].map(({id}) => id)}),
-  problems: async (at, {details}) => (listExtendableTimeLimits(at).includes(details.of) ? [] : [buildInquiryProblem('of', 'timeOver')]),
+  problems: async (at, {details}) =>
+    listExtendableTimeLimits(at).includes(details.of) ? [] : [buildInquiryProblem('of', 'timeOver')],
   async paper(at, {details: {of, days}, words: text}) {
-    const earlier = filterStepsByKind(of === 'inquiry' ? requireInquiryCommittee(at) : at, 'extended').filter(({details}) => details.of === of)
+    const earlier = filterStepsByKind(of === 'inquiry' ? requireInquiryCommittee(at) : at, 'extended').filter(
+      ({details}) => details.of === of,
+    )
     const what = of === 'inquiry' ? 'การสอบสวน' : 'การพิจารณาดำเนินการทางวินัย'
     const chair = of === 'inquiry' && requireInquiryCommittee(at).members.find(({capacity}) => capacity === 'chair')
     return {
@@ -87,11 +104,13 @@ export const timeExtendedStep = defineStepKind({
  * The letter is still required after the case is closed.
  */
 function findUnreportedInquiry(now: DocketSnapshot, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
-  const inquiry = isFinalDocketState(now.docket.state) && now.docket.state !== 'final' ? undefined : findCurrentInquiry(now)
+  const inquiry =
+    isFinalDocketState(now.docket.state) && now.docket.state !== 'final' ? undefined : findCurrentInquiry(now)
   return inquiry?.order.details.serious && filterStepsByKind(inquiry, kind).length === 0 ? inquiry : undefined
 }
 
-const listAccusedInOrder = (now: DocketSnapshot) => now.accused.filter(({id}) => requireInquiryCommittee(now).order.details.accusedIds.includes(id))
+const listAccusedInOrder = (now: DocketSnapshot) =>
+  now.accused.filter(({id}) => requireInquiryCommittee(now).order.details.accusedIds.includes(id))
 
 export const delayReportedStep = defineStepKind({
   kind: 'delay-reported',
@@ -105,7 +124,9 @@ export const delayReportedStep = defineStepKind({
     const reportBy = first?.details.reportBy
     if (!first) return false
     if (findActiveInquiryCommittee(now)) return nextStepIf(reportBy && now.today >= reportBy) || 'possible'
-    return possibleStepIf(reportBy && filterStepsByKind(inquiry, 'inquiry-reported').some(({onDay}) => onDay > reportBy))
+    return possibleStepIf(
+      reportBy && filterStepsByKind(inquiry, 'inquiry-reported').some(({onDay}) => onDay > reportBy),
+    )
   },
   letter: 'optional',
   words: 'required',
@@ -154,7 +175,8 @@ export const naccNotifiedStep = defineStepKind({
   signed: true,
   when: (now) =>
     findUnreportedInquiry(now, 'nacc-told')
-      ? nextStepIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) || possibleStepIf(!isFinalDocketState(now.docket.state))
+      ? nextStepIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) ||
+        possibleStepIf(!isFinalDocketState(now.docket.state))
       : false,
   letter: 'optional',
   words: 'optional',
@@ -174,7 +196,10 @@ export const naccNotifiedStep = defineStepKind({
           เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${antiCorruptionAct}
           {ข้อเท็จจริง}
           จึงเรียนมาเพื่อโปรดทราบ`,
-        required: {การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, order), ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงโดยสังเขป', wording)},
+        required: {
+          การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, order),
+          ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงโดยสังเขป', wording),
+        },
       }),
     }
   },

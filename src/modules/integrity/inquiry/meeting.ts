@@ -6,24 +6,35 @@ import {addDays, type Day} from '#thai'
 import type {DocketStepDetails, InquiryMember} from '../docket/details.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
-import {listMemberObjections, filterStepsByKind} from './members.ts'
-import {inquiryFieldLabels, selectMembersByKeys, buildInquiryMemberChoices, buildInquiryProblem, validateMembersStillEligible} from './naming.ts'
+import {buildStepFactsBlock, formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
+import {
+  buildInquiryMemberChoices,
+  buildInquiryProblem,
+  inquiryFieldLabels,
+  selectMembersByKeys,
+  validateMembersStillEligible,
+} from './appointees.ts'
+import {filterStepsByKind, listMemberObjections} from './members.ts'
 import {
   areAllAccusedHeard,
-  listActiveInvestigators,
+  findActiveInquiryCommittee,
+  findOpinionMeeting,
   getHearingProgress,
+  type InquiryCommittee,
   isInvestigating,
   isMinorCaseWithoutCommittee,
+  listActiveInvestigators,
   listInquiryMeetings,
-  findOpinionMeeting,
-  type InquiryCommittee,
   requireInquiryCommittee,
-  findActiveInquiryCommittee,
 } from './stage.ts'
-import {dottedBlank, buildMemberListBlocks, buildHeadedSection, buildMemberSignatures, buildInquiryOrderPreamble} from './wording.ts'
-
+import {
+  buildHeadedSection,
+  buildInquiryOrderPreamble,
+  buildMemberListBlocks,
+  buildMemberSignatures,
+  dottedBlank,
+} from './wording.ts'
 
 type Purpose = DocketStepDetails['meeting']['purpose']
 
@@ -38,13 +49,20 @@ export const calculateInquiryQuorum = (purpose: Purpose, members: number, fewest
  * Validates a meeting's attendance and quorum. A member who was suspended on that date, or was appointed later, cannot
  * be counted as present.
  */
-async function validateAttendance(at: DocketStepContext, purpose: Purpose, keys: readonly string[], onDay: Day): Promise<Problem[]> {
+async function validateAttendance(
+  at: DocketStepContext,
+  purpose: Purpose,
+  keys: readonly string[],
+  onDay: Day,
+): Promise<Problem[]> {
   const committee = requireInquiryCommittee(at)
   const {members, order} = committee
   const rests = listMemberObjections({...at, who: null}, at.today).filter(
     ({step, endedOn}) => step.onDay <= onDay && (endedOn === null || onDay < endedOn),
   )
-  const orders = filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').filter((step) => step.onDay <= onDay)
+  const orders = filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').filter(
+    (step) => step.onDay <= onDay,
+  )
   const absent = selectMembersByKeys(members, keys).flatMap(({key, name}) => {
     if (rests.some(({step}) => step.details.memberKey === key)) return buildInquiryProblem('present', 'rested', {name})
     const sat = orders.length === 0 || orders.some(({details}) => details.members.some((member) => member.key === key))
@@ -54,7 +72,9 @@ async function validateAttendance(at: DocketStepContext, purpose: Purpose, keys:
   const present = keys.length - absent.length
   return [
     ...absent,
-    ...(present < needed ? [buildInquiryProblem('present', 'noQuorum', {needed, members: members.length, present})] : []),
+    ...(present < needed
+      ? [buildInquiryProblem('present', 'noQuorum', {needed, members: members.length, present})]
+      : []),
     ...(await validateMembersStillEligible(at, members, 'present')),
   ]
 }
@@ -63,11 +83,15 @@ async function validateAttendance(at: DocketStepContext, purpose: Purpose, keys:
  * Returns the purposes for which the committee can meet now (`open`), and the purpose of the meeting that is required
  * next (`awaited`).
  */
-function listMeetingPurposes(now: DocketSnapshot, committee: InquiryCommittee): {open: Purpose[]; awaited: Purpose | null} {
+function listMeetingPurposes(
+  now: DocketSnapshot,
+  committee: InquiryCommittee,
+): {open: Purpose[]; awaited: Purpose | null} {
   if (listInquiryMeetings(committee, 'first').length === 0) return {open: ['first'], awaited: 'first'}
   if (listInquiryMeetings(committee, 'charge').length === 0) return {open: ['questioning', 'charge'], awaited: 'charge'}
   if (!areAllAccusedHeard(now, committee)) return {open: ['questioning', 'charge'], awaited: null}
-  const isDue = committee.accused.some((who) => getHearingProgress({...now, who}).stage) && !findOpinionMeeting(committee)
+  const isDue =
+    committee.accused.some((who) => getHearingProgress({...now, who}).stage) && !findOpinionMeeting(committee)
   return {open: ['questioning', 'charge', 'opinion'], awaited: isDue ? 'opinion' : null}
 }
 
@@ -82,12 +106,18 @@ export const inquiryMeetingStep = defineStepKind({
     const {members, working, order} = committee
     const {awaited} = listMeetingPurposes(now, committee)
     const fewest = order.details.fewest ?? order.details.members.length
-    return nextStepIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) || 'possible'
+    return (
+      nextStepIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) || 'possible'
+    )
   },
   words: 'required',
   files: 'optional',
   own: ['onDay', 'words'],
-  earliest: (now) => (listInquiryMeetings(requireInquiryCommittee(now), 'first')[0] ?? filterStepsByKind(requireInquiryCommittee(now), 'chair-informed')[0])?.onDay,
+  earliest: (now) =>
+    (
+      listInquiryMeetings(requireInquiryCommittee(now), 'first')[0] ??
+      filterStepsByKind(requireInquiryCommittee(now), 'chair-informed')[0]
+    )?.onDay,
   asks(at) {
     const committee = requireInquiryCommittee(at)
     const {open, awaited} = listMeetingPurposes(at, committee)
@@ -96,13 +126,18 @@ export const inquiryMeetingStep = defineStepKind({
       place: ask.text(240, {label: 'inquiry.field.place'}),
       present: ask.multipleChoice(buildInquiryMemberChoices(committee.members), inquiryFieldLabels('present')),
       ...(awaited === 'first' &&
-        committee.order.details.serious && {whyLate: ask.optionalLines(2000, {...inquiryFieldLabels('whyLate'), rows: 2})}),
+        committee.order.details.serious && {
+          whyLate: ask.optionalLines(2000, {...inquiryFieldLabels('whyLate'), rows: 2}),
+        }),
     }
   },
   async details(at, {purpose, present, onDay, whyLate}, refuse) {
     const committee = requireInquiryCommittee(at)
     const informed = filterStepsByKind(committee, 'chair-informed')[0]?.onDay ?? committee.order.onDay
-    const before = [...listInquiryMeetings(committee, 'charge'), ...filterStepsByKind(committee, 'heard', 'inquiry-resumed')]
+    const before = [
+      ...listInquiryMeetings(committee, 'charge'),
+      ...filterStepsByKind(committee, 'heard', 'inquiry-resumed'),
+    ]
     const day = before.reduce((latest, step) => (step.onDay > latest ? step.onDay : latest), informed)
     if (purpose === 'opinion' && onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
     if (purpose !== 'first' || !committee.order.details.serious) return {purpose, present}
@@ -139,12 +174,12 @@ export const inquiryMeetingStep = defineStepKind({
   },
 })
 
-
 /**
  * Lists the committee members or investigators who take statements. The list is empty if the governor's own staff take
  * them.
  */
-const listQuestioners = (now: DocketSnapshot): InquiryMember[] => findActiveInquiryCommittee(now)?.members ?? listActiveInvestigators(now)
+const listQuestioners = (now: DocketSnapshot): InquiryMember[] =>
+  findActiveInquiryCommittee(now)?.members ?? listActiveInvestigators(now)
 
 const witnessWarnings = {
   witness: 'ผู้สอบถามได้แจ้งให้พยานทราบแล้วว่า การให้ถ้อยคำอันเป็นเท็จอาจเป็นความผิดตามกฎหมาย',
@@ -168,7 +203,10 @@ export const statementTakenStep = defineStepKind({
   own: ['words', 'files'],
   earliest: (now) => listInquiryMeetings(findActiveInquiryCommittee(now), 'first')[0]?.onDay,
   asks(at) {
-    const accused = (findActiveInquiryCommittee(at)?.accused ?? at.accused).map(({id, name}) => ({value: id, label: name}))
+    const accused = (findActiveInquiryCommittee(at)?.accused ?? at.accused).map(({id, name}) => ({
+      value: id,
+      label: name,
+    }))
     const questioners = listQuestioners(at)
     return {
       of: ask.singleChoice([{value: 'witness', word: 'inquiry.statement.witness'}, ...accused]),

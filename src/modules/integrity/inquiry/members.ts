@@ -1,8 +1,8 @@
 // Derives the members of an inquiry committee on a given date from the docket's steps alone.
 import {addDays, type Day} from '#thai'
-import type {InquiryMember, DocketStepName} from '../docket/details.ts'
+import type {DocketStepName, InquiryMember} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, type ProceedingsView} from '../docket/standing.ts'
+import {findLastStep, type ProceedingsView} from '../docket/state.ts'
 
 /** A docket's steps, optionally narrowed to one accused (`who`). */
 type DocketScope = Omit<ProceedingsView, 'who'> & Partial<Pick<ProceedingsView, 'who'>>
@@ -23,8 +23,10 @@ export function findCurrentInquiry({steps, proposed, who}: DocketScope): Inquiry
   return {order, steps: [order, ...(end < 0 ? after : after.slice(0, end))]}
 }
 
-export const filterStepsByKind = <K extends DocketStepName>(inquiry: Pick<Inquiry, 'steps'> | undefined, ...kinds: K[]): DocketStep<K>[] =>
-  (inquiry?.steps ?? []).filter(({kind}) => kinds.includes(kind as K)) as DocketStep<K>[]
+export const filterStepsByKind = <K extends DocketStepName>(
+  inquiry: Pick<Inquiry, 'steps'> | undefined,
+  ...kinds: K[]
+): DocketStep<K>[] => (inquiry?.steps ?? []).filter(({kind}) => kinds.includes(kind as K)) as DocketStep<K>[]
 
 export type MemberObjection = {
   step: DocketStep<'objection'>
@@ -51,7 +53,11 @@ export function listMemberObjections(of: DocketScope, today: Day): MemberObjecti
   }))
 }
 
-function determineObjectionOutcome(inquiry: Inquiry, objection: DocketStep<'objection'>, today: Day): Pick<MemberObjection, 'state' | 'endedOn'> {
+function determineObjectionOutcome(
+  inquiry: Inquiry,
+  objection: DocketStep<'objection'>,
+  today: Day,
+): Pick<MemberObjection, 'state' | 'endedOn'> {
   const {memberKey, decideBy} = objection.details
   const decisions = filterStepsByKind(inquiry, 'objection-decided')
   const decided = decisions.find(({details}) => details.objectionStepId === objection.id)
@@ -61,8 +67,8 @@ function determineObjectionOutcome(inquiry: Inquiry, objection: DocketStep<'obje
   const gone = [
     ...filterStepsByKind(inquiry, 'member-out').filter(({details}) => details.memberKey === memberKey),
     ...decisions.filter(({details}) => details.upheld && others.some(({id}) => id === details.objectionStepId)),
-    ...filterStepsByKind({steps: inquiry.steps.slice(inquiry.steps.indexOf(objection))}, 'members-changed').filter(({details}) =>
-      details.members.every(({key}) => key !== memberKey),
+    ...filterStepsByKind({steps: inquiry.steps.slice(inquiry.steps.indexOf(objection))}, 'members-changed').filter(
+      ({details}) => details.members.every(({key}) => key !== memberKey),
     ),
   ].find(({onDay}) => onDay <= decideBy)
   if (gone) return {state: 'moot', endedOn: gone.onDay}
@@ -77,7 +83,9 @@ export function listInquiryMembers(of: DocketScope, today: Day): InquiryMember[]
   const inquiry = findCurrentInquiry(of)
   const out = [
     ...filterStepsByKind(inquiry, 'member-out'),
-    ...listMemberObjections(of, today).flatMap(({step, state}) => (state === 'upheld' || state === 'lapsed' ? step : [])),
+    ...listMemberObjections(of, today).flatMap(({step, state}) =>
+      state === 'upheld' || state === 'lapsed' ? step : [],
+    ),
   ].map(({details}) => details.memberKey)
   const named = filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1)?.details.members ?? []
   return named.filter(({key}) => !out.includes(key))
@@ -91,7 +99,11 @@ export function listSuspendedMembers(of: DocketScope, today: Day): InquiryMember
 
 export type InquiryCompositionFault = 'too-few' | 'no-chair' | 'no-secretary' | 'none-qualified' | 'chair-below'
 
-export function findCompositionFaults(members: readonly InquiryMember[], fewest: number, chairBelowAccused: boolean): InquiryCompositionFault[] {
+export function findCompositionFaults(
+  members: readonly InquiryMember[],
+  fewest: number,
+  chairBelowAccused: boolean,
+): InquiryCompositionFault[] {
   const has = (capacity: InquiryMember['capacity']) => members.some((member) => member.capacity === capacity)
   const found: [InquiryCompositionFault, boolean][] = [
     ['too-few', members.length < fewest],

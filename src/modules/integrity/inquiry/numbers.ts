@@ -5,8 +5,11 @@ import {type Day, firstWorkingDay} from '#thai'
 import {type DisciplineParameterName, loadDisciplineLaw} from '../law.ts'
 import type {DocketStepContext} from '../step/step.ts'
 
-export const loadDisciplineParameter = async (at: DocketStepContext, which: DisciplineParameterName, day = at.today): Promise<number> =>
-  (await loadDisciplineLaw(at))(which, day)
+export const loadDisciplineParameter = async (
+  at: DocketStepContext,
+  which: DisciplineParameterName,
+  day = at.today,
+): Promise<number> => (await loadDisciplineLaw(at))(which, day)
 
 /**
  * Moves a person's deadline to the next working day if it falls on a day off. For a year without a holiday table, only

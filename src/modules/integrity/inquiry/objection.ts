@@ -9,15 +9,26 @@ import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepFactsBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {describeMemberRemoval, syncInquiryMembers, findInquiryMemberByKey, recuseInquiryMember, undoObjectionLapse} from './follow.ts'
-import {objectionGrounds, findOrderService} from './informing.ts'
-import {type MemberObjection, listMemberObjections, filterStepsByKind} from './members.ts'
-import {buildInquiryMemberChoices, buildInquiryProblem} from './naming.ts'
+import {buildInquiryMemberChoices, buildInquiryProblem} from './appointees.ts'
+import {findOrderService, objectionGrounds} from './informing.ts'
+import {
+  describeMemberRemoval,
+  findInquiryMemberByKey,
+  recuseInquiryMember,
+  syncInquiryMembers,
+  undoObjectionLapse,
+} from './member-sync.ts'
+import {filterStepsByKind, listMemberObjections, type MemberObjection} from './members.ts'
 import {loadDisciplineParameter, moveDeadlineToWorkingDay} from './numbers.ts'
-import {listActiveInvestigators, hasExcludedMember, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {buildHeadedSection, loadProvinceTitles, buildInquiryOrderPreamble} from './wording.ts'
+import {
+  findActiveInquiryCommittee,
+  hasExcludedMember,
+  listActiveInvestigators,
+  requireInquiryCommittee,
+} from './stage.ts'
+import {buildHeadedSection, buildInquiryOrderPreamble, loadProvinceTitles} from './wording.ts'
 
 const buildDateRow = (label: string, day: string) => ({
   label: `inquiry.objection.${label}`,
@@ -31,7 +42,9 @@ export const memberObjectionStep = defineStepKind({
   by: 'edit',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return possibleStepIf(committee && committee.members.length > 0 && findOrderService(committee, now.who, committee.order))
+    return possibleStepIf(
+      committee && committee.members.length > 0 && findOrderService(committee, now.who, committee.order),
+    )
   },
   words: 'required',
   files: 'optional',
@@ -115,7 +128,10 @@ const undecidedLapses = (now: DocketSnapshot) =>
  * Lists the objections for which a decision can be entered. Mukda drafts no decision after the deadline, but records a
  * late decision that was signed on paper.
  */
-const decidableObjections = (at: DocketStepContext) => [...openObjections(at), ...(at.fromPaper ? undecidedLapses(at) : [])]
+const decidableObjections = (at: DocketStepContext) => [
+  ...openObjections(at),
+  ...(at.fromPaper ? undecidedLapses(at) : []),
+]
 
 const isAnswered = (now: DocketSnapshot, {step}: MemberObjection) =>
   filterStepsByKind(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
@@ -180,7 +196,10 @@ export const objectionDecidedStep = defineStepKind({
   asks(at) {
     const open = decidableObjections(at)
     const late = open.some(({step}) => step.details.late) ? (['late'] as const) : []
-    return {objection: buildObjectionQuestion(at, open), outcome: ask.singleChoice(ask.translatedChoices('inquiry.outcome', ['upheld', 'refused', ...late]))}
+    return {
+      objection: buildObjectionQuestion(at, open),
+      outcome: ask.singleChoice(ask.translatedChoices('inquiry.outcome', ['upheld', 'refused', ...late])),
+    }
   },
   details(at, {objection: id, outcome}, refuse) {
     if (outcome === 'late' && !objectionById(at, id).step.details.late) refuse('outcome', 'inquiry.problem.notLate')
@@ -238,14 +257,18 @@ export const objectionDecidedStep = defineStepKind({
   },
 })
 
-const activeMembers = (now: DocketSnapshot) => [...listActiveInvestigators(now), ...(findActiveInquiryCommittee(now)?.members ?? [])]
+const activeMembers = (now: DocketSnapshot) => [
+  ...listActiveInvestigators(now),
+  ...(findActiveInquiryCommittee(now)?.members ?? []),
+]
 
 export const memberRemovedStep = defineStepKind({
   kind: 'member-out',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => nextStepIf(hasExcludedMember(now, activeMembers(now))) || possibleStepIf(activeMembers(now).length > 0),
+  when: (now) =>
+    nextStepIf(hasExcludedMember(now, activeMembers(now))) || possibleStepIf(activeMembers(now).length > 0),
   words: 'required',
   files: 'optional',
   earliest: (now) => filterStepsByKind(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,
@@ -254,7 +277,8 @@ export const memberRemovedStep = defineStepKind({
     why: ask.singleChoice(ask.translatedChoices('inquiry.why', ['kin', 'left', 'other'])),
   }),
   details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),
-  says: (at, {details}) => describeMemberRemoval(findInquiryMemberByKey(at, details.memberKey) as InquiryMember, details.why),
+  says: (at, {details}) =>
+    describeMemberRemoval(findInquiryMemberByKey(at, details.memberKey) as InquiryMember, details.why),
   async done(tx, at, {details}) {
     const member = findInquiryMemberByKey(at, details.memberKey) as InquiryMember
     await syncInquiryMembers(tx, details.why === 'kin' ? await recuseInquiryMember(tx, at, member) : at)

@@ -8,7 +8,7 @@ import {requireDocket} from '../docket/lock.ts'
 import {buildBlankStepSheet, stepTemplate} from '../step/paper.ts'
 import {resolveStepAccused} from '../step/step.actions.ts'
 import {orderReceiptPath} from './committee.page.ts'
-import {orderServedStep, buildOrderReceipt} from './informing.ts'
+import {buildOrderReceipt, orderServedStep} from './informing.ts'
 import {findActiveInquiryCommittee} from './stage.ts'
 
 export function orderReceiptRoutes(router: Routes, deps: Deps): void {
@@ -29,5 +29,10 @@ async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   if (!findActiveInquiryCommittee(at)) throw notFound()
   await recordReadAccess(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const {office} = await loadOfficeNames(deps, db, docket.unitId)
-  await showDocument(ctx, deps, stepTemplate.view, buildBlankStepSheet(docket, {...(await buildOrderReceipt(at)), office}))
+  await showDocument(
+    ctx,
+    deps,
+    stepTemplate.view,
+    buildBlankStepSheet(docket, {...(await buildOrderReceipt(at)), office}),
+  )
 }

@@ -4,26 +4,43 @@ import {penalties} from '#modules/committee'
 import {textBlock} from '#services/approvals'
 import type {InquiryOpinion} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {isSeriousPenalty} from '../penalty/course.ts'
+import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {validateOffenceSection} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketStepContext, nextStepIf, type ReportFieldError, defineStepKind} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, nextStepIf, type ReportFieldError} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {buildInquiryMemberChoices, selectMembersByKeys, validateMembersStillEligible} from './appointees.ts'
 import {buildEvidenceBlocks} from './evidence.ts'
 import {filterStepsByKind} from './members.ts'
-import {selectMembersByKeys, buildInquiryMemberChoices, validateMembersStillEligible} from './naming.ts'
-import {areAllAccusedHeard, getHearingProgress, findOpinionMeeting, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
-import {formatOffenceGravity, joinThaiNames, buildHeadedSection, loadProvinceTitles, buildMemberSignatures, buildInquiryOrderPreamble} from './wording.ts'
+import {
+  areAllAccusedHeard,
+  findActiveInquiryCommittee,
+  findOpinionMeeting,
+  getHearingProgress,
+  requireInquiryCommittee,
+} from './stage.ts'
+import {
+  buildHeadedSection,
+  buildInquiryOrderPreamble,
+  buildMemberSignatures,
+  formatOffenceGravity,
+  joinThaiNames,
+  loadProvinceTitles,
+} from './wording.ts'
 
 /** Returns the 1-based position of an accused in the appointment order, which numbers that person's form fields. */
-const getAccusedNumber = (at: DocketStepContext, {id}: AccusedTable) => requireInquiryCommittee(at).order.details.accusedIds.indexOf(id) + 1
+const getAccusedNumber = (at: DocketStepContext, {id}: AccusedTable) =>
+  requireInquiryCommittee(at).order.details.accusedIds.indexOf(id) + 1
 
 function buildOpinionQuestions(at: DocketStepContext, who: AccusedTable): ask.StepQuestions {
   const labelled = (name: string) => ({label: `inquiry.inquiry-reported.${name}`, values: {name: who.name}})
   const place = getAccusedNumber(at, who)
   return {
-    [`guilt${place}`]: ask.singleChoice(ask.translatedChoices('inquiry.guilt', ['none', 'minor', 'serious']), labelled('guilt')),
+    [`guilt${place}`]: ask.singleChoice(
+      ask.translatedChoices('inquiry.guilt', ['none', 'minor', 'serious']),
+      labelled('guilt'),
+    ),
     [`section${place}`]: ask.optionalText(240, {...labelled('section'), help: 'inquiry.help.section'}),
     [`penalty${place}`]: ask.optionalSingleChoice(
       penalties.map((value) => ({value, label: value})),
@@ -32,7 +49,12 @@ function buildOpinionQuestions(at: DocketStepContext, who: AccusedTable): ask.St
   }
 }
 
-function parseOpinion(at: DocketStepContext, who: AccusedTable, input: Record<string, unknown>, refuse: ReportFieldError): InquiryOpinion {
+function parseOpinion(
+  at: DocketStepContext,
+  who: AccusedTable,
+  input: Record<string, unknown>,
+  refuse: ReportFieldError,
+): InquiryOpinion {
   const place = getAccusedNumber(at, who)
   const guilt = input[`guilt${place}`]
   const section = input[`section${place}`]
@@ -65,7 +87,8 @@ function opinionText(at: DocketStepContext, {accusedId, guilt, section, penalty}
 function hearingBlocks(at: DocketStepContext, who: AccusedTable) {
   const sentences = getHearingProgress({...at, who}).steps.flatMap((step) => {
     if (step.kind === 'charged') return `ข้อกล่าวหา: ${step.details.act ?? ''} (${step.details.section})`
-    if (step.kind === 'charge-served') return `ทราบหรือถือว่าทราบข้อกล่าวหาเมื่อวันที่ ${formatDocketDocumentDate(step.details.knownOn)}`
+    if (step.kind === 'charge-served')
+      return `ทราบหรือถือว่าทราบข้อกล่าวหาเมื่อวันที่ ${formatDocketDocumentDate(step.details.knownOn)}`
     return step.kind === 'heard'
       ? `${thai(`inquiry.answer.${step.details.answer}`)} (${formatDocketDocumentDate(step.onDay)}) ${step.words ?? ''}`
       : []
@@ -149,7 +172,10 @@ export const inquiryReportedStep = defineStepKind({
           ข้อพิจารณา: buildHeadedSection('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
           ลักษณะมติ: dissent ? 'เสียงข้างมาก' : 'ไม่มีผู้ทำความเห็นแย้ง',
           ความเห็น: details.opinions.map((opinion) => textBlock(opinionText(at, opinion))),
-          ความเห็นแย้ง: buildHeadedSection(`ความเห็นแย้งของ ${joinThaiNames(selectMembersByKeys(members, dissenters).map(({name}) => name))}`, dissent),
+          ความเห็นแย้ง: buildHeadedSection(
+            `ความเห็นแย้งของ ${joinThaiNames(selectMembersByKeys(members, dissenters).map(({name}) => name))}`,
+            dissent,
+          ),
         },
       }),
       signers: buildMemberSignatures(members),

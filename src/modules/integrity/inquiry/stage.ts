@@ -5,10 +5,17 @@ import {determineProceedingsBasis, isSeriousOffence} from '../branch/basis.ts'
 import {isBarredFromDocket} from '../docket/concern.ts'
 import type {InquiryMember} from '../docket/details.ts'
 import type {DocketState} from '../docket/docket.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
-import {listCurrentSteps, deriveProceedingsState, listAccusedStates, type ProceedingsView} from '../docket/standing.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {deriveProceedingsState, listAccusedStates, listCurrentSteps, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {listCurrentCommitteeFaults, type Inquiry, findCurrentInquiry, listInquiryMembers, listSuspendedMembers, filterStepsByKind} from './members.ts'
+import {
+  filterStepsByKind,
+  findCurrentInquiry,
+  type Inquiry,
+  listCurrentCommitteeFaults,
+  listInquiryMembers,
+  listSuspendedMembers,
+} from './members.ts'
 
 type DatedDossier = Dossier & {today: Day}
 
@@ -43,7 +50,10 @@ const underInquiry: DocketState[] = ['inquiry', 'charged', 'heard']
 export function listAccusedUnderInquiry(dossier: Dossier, states = underInquiry): AccusedTable[] {
   const order = findCurrentInquiry({...dossier, who: null})?.order
   return dossier.accused.filter(
-    (who) => order && findCurrentInquiry({...dossier, who})?.order === order && states.includes(deriveProceedingsState({...dossier, who})),
+    (who) =>
+      order &&
+      findCurrentInquiry({...dossier, who})?.order === order &&
+      states.includes(deriveProceedingsState({...dossier, who})),
   )
 }
 
@@ -54,13 +64,20 @@ export const hasExcludedMember = (dossier: Dossier, members: readonly InquiryMem
  * An inquiry committee with its accused and members. `fit` is true if it is correctly composed and no member is
  * excluded from the docket. `working` lists the members who are not suspended.
  */
-export type InquiryCommittee = Inquiry & {accused: AccusedTable[]; members: InquiryMember[]; working: InquiryMember[]; fit: boolean}
+export type InquiryCommittee = Inquiry & {
+  accused: AccusedTable[]
+  members: InquiryMember[]
+  working: InquiryMember[]
+  fit: boolean
+}
 
 /**
  * Finds the inquiry committee that has not yet reported. If `who` is given, the committee must be inquiring into that
  * accused.
  */
-export function findActiveInquiryCommittee(now: DatedDossier & {who?: AccusedTable | null}): InquiryCommittee | undefined {
+export function findActiveInquiryCommittee(
+  now: DatedDossier & {who?: AccusedTable | null},
+): InquiryCommittee | undefined {
   const whole = {...now, who: null}
   const accused = listAccusedUnderInquiry(now)
   const inquiry = findCurrentInquiry(whole)
@@ -81,7 +98,8 @@ export function findActiveInquiryCommittee(now: DatedDossier & {who?: AccusedTab
  * Returns the active inquiry committee, or else the most recent committee.
  * @throws Refusal conflict if no committee was ever appointed.
  */
-export const requireInquiryCommittee = (now: DatedDossier): InquiryCommittee => findActiveInquiryCommittee({...now, who: null}) ?? requireLastCommittee(now)
+export const requireInquiryCommittee = (now: DatedDossier): InquiryCommittee =>
+  findActiveInquiryCommittee({...now, who: null}) ?? requireLastCommittee(now)
 
 function requireLastCommittee(now: DatedDossier): InquiryCommittee {
   const inquiry = findCurrentInquiry({...now, who: null})
@@ -91,8 +109,10 @@ function requireLastCommittee(now: DatedDossier): InquiryCommittee {
   return {...inquiry, accused, members, working: members, fit: false}
 }
 
-export const listInquiryMeetings = (inquiry: Inquiry | undefined, purpose: DocketStep<'meeting'>['details']['purpose']) =>
-  filterStepsByKind(inquiry, 'meeting').filter(({details}) => details.purpose === purpose)
+export const listInquiryMeetings = (
+  inquiry: Inquiry | undefined,
+  purpose: DocketStep<'meeting'>['details']['purpose'],
+) => filterStepsByKind(inquiry, 'meeting').filter(({details}) => details.purpose === purpose)
 
 /** Returns true for a minor case that the governor conducts without an inquiry committee. */
 export const isMinorCaseWithoutCommittee = (whose: ProceedingsView): boolean =>
@@ -123,6 +143,11 @@ export function findOpinionMeeting(inquiry: Inquiry): DocketStep<'meeting'> | un
   const meeting = listInquiryMeetings(inquiry, 'opinion').at(-1)
   const since =
     meeting &&
-    filterStepsByKind({steps: inquiry.steps.slice(inquiry.steps.indexOf(meeting))}, 'charged', 'heard', 'inquiry-resumed')
+    filterStepsByKind(
+      {steps: inquiry.steps.slice(inquiry.steps.indexOf(meeting))},
+      'charged',
+      'heard',
+      'inquiry-resumed',
+    )
   return since?.length === 0 ? meeting : undefined
 }

@@ -1,9 +1,16 @@
 // Thai phrases shared by the documents of an inquiry.
-import {type DocumentBlock, headingBlock, linesToBlocks, loadOfficeNames, formatOfficePosition, textBlock} from '#services/approvals'
+import {
+  type DocumentBlock,
+  formatOfficePosition,
+  headingBlock,
+  linesToBlocks,
+  loadOfficeNames,
+  textBlock,
+} from '#services/approvals'
 import type {InquiryMember} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
+import {formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import type {DocketStepContext} from '../step/step.ts'
 
 export const formatOffenceGravity = (serious: boolean): string => (serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง')
@@ -17,14 +24,17 @@ export async function loadProvinceTitles({deps, db, docket}: Pick<DocketStepCont
 }
 
 /** Cites an order. An order that has no number yet is cited by its date alone. */
-export const formatInquiryOrderCitation = (province: string, {letter, onDay}: Pick<DocketStep, 'letter' | 'onDay'>): string =>
-  `คำสั่ง${province}${letter ? ` ที่ ${letter}` : ''} ลงวันที่ ${formatDocketDocumentDate(onDay)}`
+export const formatInquiryOrderCitation = (
+  province: string,
+  {letter, onDay}: Pick<DocketStep, 'letter' | 'onDay'>,
+): string => `คำสั่ง${province}${letter ? ` ที่ ${letter}` : ''} ลงวันที่ ${formatDocketDocumentDate(onDay)}`
 
 export function joinThaiNames(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(' ')} และ${names.at(-1)}`
 }
 
-export const formatAccusedList = (accused: readonly AccusedTable[]): string => joinThaiNames(accused.map(formatNameWithPost))
+export const formatAccusedList = (accused: readonly AccusedTable[]): string =>
+  joinThaiNames(accused.map(formatNameWithPost))
 
 /**
  * Builds the opening sentence that cites the order appointing the inquiry committee ('ตามคำสั่ง…

@@ -4,7 +4,7 @@ import {loadOfficialPositionsOnDate, provinceOfUnit} from '#modules/personnel'
 import {attachUploads} from '#services/files'
 import type {Day} from '#thai'
 import {field, type Input, type Upload, type VersionedInput} from '#web'
-import {giverAgencyField, giftFilesField, type GiftReasonInput} from '../gift/gift.fields.ts'
+import {type GiftReasonInput, giftFilesField, giverAgencyField} from '../gift/gift.fields.ts'
 import {type IntegrityRecordChange, requireChangeAvailable} from '../record-changes.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
@@ -45,7 +45,11 @@ type NoticeInput = VersionedInput<typeof naccNoticeFields>
  */
 export async function requireInterestHolder(db: Reader, ability: Ability, officialId: string, today: Day) {
   const [posting] = await loadOfficialPositionsOnDate(db, [officialId], today)
-  const holder = posting && {officialId: posting.officialId, name: posting.name, unitId: await provinceOfUnit(db, posting.agencyId)}
+  const holder = posting && {
+    officialId: posting.officialId,
+    name: posting.name,
+    unitId: await provinceOfUnit(db, posting.agencyId),
+  }
   if (!holder || !can(ability, 'read', interestSubject, holder)) throw notFound()
   return holder
 }
@@ -116,7 +120,12 @@ export async function recordNaccNotice(tx: Tx, id: string, {version, files, ...i
  * Waives a position change because HR finds that the position is not NACC-designated, or revives it because the
  * position is designated after all.
  */
-export async function waiveOrRevivePostChange(tx: Tx, name: 'waiver' | 'revival', id: string, {reason, version}: GiftReasonInput) {
+export async function waiveOrRevivePostChange(
+  tx: Tx,
+  name: 'waiver' | 'revival',
+  id: string,
+  {reason, version}: GiftReasonInput,
+) {
   const [state, verb] = name === 'waiver' ? (['waived', 'waived'] as const) : (['standing', 'revived'] as const)
   await postChanges.change(tx, await lockPostChangeForStep(tx, name, id, version), {state}, verb, {reason})
 }

@@ -7,11 +7,11 @@ import {buildFieldFactRows, listAvailableChangeLinks} from '../record-changes.ts
 import {interestChanges, postChangeSteps} from './interest.actions.ts'
 import {
   awaitsDeclaration,
-  listInterestsToGiveUp,
   interestPath,
   interestSubject,
-  officialInterestsPath,
   interestsPath,
+  listInterestsToGiveUp,
+  officialInterestsPath,
   postChangePath,
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
@@ -24,7 +24,12 @@ export function buildPostChangeBadge(change: PostChangeTable, interests: readonl
   return change.naccToldOn ? badge('good', 'done') : badge('attention', 'toNotify')
 }
 
-type PostChangeListData = {changes: PostChangeTable[]; interests: InterestTable[]; names: Map<string, string>; ownId: string | null}
+type PostChangeListData = {
+  changes: PostChangeTable[]
+  interests: InterestTable[]
+  names: Map<string, string>
+  ownId: string | null
+}
 
 /** Builds the page that lists position changes, followed by the other officials who have declared an interest. */
 export function postChangeListPage({changes, interests, names, ownId}: PostChangeListData, reader: PageReader) {
@@ -41,7 +46,14 @@ export function postChangeListPage({changes, interests, names, ownId}: PostChang
     ...changes.map((change) => {
       const {id, name, postTaken, postLeft, effectiveOn} = change
       const day = formatDay(effectiveOn, lang, 'short')
-      return {href: postChangePath(id), name, postTaken, postLeft, day, badge: buildPostChangeBadge(change, interests, t)}
+      return {
+        href: postChangePath(id),
+        name,
+        postTaken,
+        postLeft,
+        day,
+        badge: buildPostChangeBadge(change, interests, t),
+      }
     }),
     ...[...names].map(([id, name]) => ({
       ...{href: officialInterestsPath(id), name, postTaken: null, postLeft: null, day: null},

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {findDeletionMarker, showDeletedRecord} from '#services/disposal'
 import {listFileViews} from '#services/files'
-import {removeScans, buildScanOptions, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, removeScans, wrongScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
@@ -12,28 +12,28 @@ import {
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   type Input,
   loadById,
-  pageHead,
   loadRecordPanels,
+  pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
 } from '#web'
 import {checkboxFlag, problemAt} from '#web/fields'
-import {giverAgencyField, loadGiverAgencyOptions, giftFilesField, giftReasonFields} from '../gift/gift.fields.ts'
+import {giftFilesField, giftReasonFields, giverAgencyField, loadGiverAgencyOptions} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {loadGiftLaw} from '../gift/law.ts'
-import {validateRecordedActDate, requireChangeAvailable} from '../record-changes.ts'
+import {requireChangeAvailable, validateRecordedActDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   interestPath,
   interestSubject,
-  officialInterestsPath,
   interestsPath,
+  officialInterestsPath,
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
@@ -173,7 +173,8 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     },
     adapt: (change, {state}) =>
       can(state.caller.ability, 'correct', postChangeSubject, change) ? {} : {declaredOn: null},
-    check: (input, {orderedOn}) => validateRecordedActDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
+    check: (input, {orderedOn}) =>
+      validateRecordedActDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
     async widgets(change) {
       const parties = (await act.listCurrentInterestParties(deps.db, change)).join(', ')
       return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
@@ -185,7 +186,8 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     ...step('notice'),
     fields: act.naccNoticeFields,
     suggest: () => ({naccToldOn: deps.clock.today()}),
-    check: ({naccToldOn}, {orderedOn}) => validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+    check: ({naccToldOn}, {orderedOn}) =>
+      validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
     run: (tx, {id}, input, {version}) => act.recordNaccNotice(tx, id, {...input, version}),
   })
   for (const name of ['waiver', 'revival'] as const)

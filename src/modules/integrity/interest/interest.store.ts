@@ -1,4 +1,13 @@
-import {type Ability, cachedQuery, entity, buildNameLookup, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
+import {
+  type Ability,
+  buildNameLookup,
+  cachedQuery,
+  createRowPrecheck,
+  entity,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {isOutOfService} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import {interestSubject, officialInterestsPath, postChangePath, postChangeSubject} from './interest.ts'

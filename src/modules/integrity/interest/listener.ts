@@ -2,7 +2,13 @@
 // มาตรา 107 runs from the date of the order.
 
 import {hasChangedFields, inBatches, type RecordedEvent, type Tx} from '#core'
-import {vacatesPosition, pickValuesSetByLine, isDepartedStatus, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {
+  isDepartedStatus,
+  loadOfficialPositionsOnDate,
+  type OfficialPositionSummary,
+  pickValuesSetByLine,
+  vacatesPosition,
+} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
 import {linesOfOrder, listIssuedOrdersByIds, postChanges, postChangesOfOrder} from './interest.store.ts'
@@ -55,7 +61,10 @@ async function detectPostChanges({db, today}: Tx, {id, state, effectiveOn}: Orde
   const found: DetectedPostChange[] = []
   await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {
     const before = new Map(
-      (await loadOfficialPositionsOnDate(db, ids, addDays(effectiveOn, -1))).map((posting) => [posting.officialId, posting]),
+      (await loadOfficialPositionsOnDate(db, ids, addDays(effectiveOn, -1))).map((posting) => [
+        posting.officialId,
+        posting,
+      ]),
     )
     for (const posting of await loadOfficialPositionsOnDate(db, ids, effectiveOn, pending)) {
       const {officialId, name} = posting

@@ -1,11 +1,11 @@
 import {type Action, can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
-  listInterestsToGiveUp,
   interestPath,
   interestSubject,
+  listInterestsToGiveUp,
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
@@ -14,7 +14,10 @@ import {
  * Finds the form that resolves a compliance result about a position change: the NACC notice, the declaration, the next
  * interest to give up, or the correction of one of their dates.
  */
-export async function findPostChangeResolvingForm(id: string, {deps, caller, ruleId}: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findPostChangeResolvingForm(
+  id: string,
+  {deps, caller, ruleId}: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {ability} = caller
   const change = await postChanges.one(deps.db, ability, id)
   if (change?.state !== 'standing') return {href: postChangePath(id), isAllowed: false}

@@ -3,7 +3,7 @@ import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {appointmentSubject, naccPositionRuleIds} from '#modules/personnel'
 import {listInterestsOfOfficials, selectActivePostChanges} from './interest.store.ts'
-import {listInterestsToGiveUp, interestSubject, postChangeSubject} from './interest.ts'
+import {interestSubject, listInterestsToGiveUp, postChangeSubject} from './interest.ts'
 import {findPostChangeResolvingForm} from './resolving-forms.ts'
 
 /**

@@ -8,7 +8,14 @@ declare module '#core' {
 }
 
 /** The columns that both tables share. `unitId` is the ID of the province. */
-type CommonColumns = {id: string; unitId: string; officialId: string; recordedAt: string; recordedByName: string; version: number}
+type CommonColumns = {
+  id: string
+  unitId: string
+  officialId: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
 
 export type InterestTable = CommonColumns & {
   nature: 'contract' | 'shares' | 'concession' | 'job' | 'other'

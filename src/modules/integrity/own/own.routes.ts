@@ -7,15 +7,20 @@ import {type Ctx, pageHead, type Routes, translatorFor} from '#web'
 import {calculateDeadlineTiming} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
 import {dockets, loadDossiers} from '../docket/docket.store.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {amendmentNotes, stepTemplate} from '../step/paper.ts'
-import {hasServedCase, selectServedCases, findStepIdsWithDocuments} from './own.store.ts'
-import {type AccusedVisibleStep, ownCasesPath, listStepsVisibleToAccused} from './own.ts'
+import {findStepIdsWithDocuments, hasServedCase, selectServedCases} from './own.store.ts'
+import {type AccusedVisibleStep, listStepsVisibleToAccused, ownCasesPath} from './own.ts'
 
 /** A case as the accused sees it. `due` lists the deadlines of the actions that the accused can still take. */
-type ServedCase = {docket: DocketTable; who: AccusedTable; own: AccusedVisibleStep[]; due: {name: string; lastDay: string}[]}
+type ServedCase = {
+  docket: DocketTable
+  who: AccusedTable
+  own: AccusedVisibleStep[]
+  due: {name: string; lastDay: string}[]
+}
 
 function formatStepOutcome(step: DocketStep, who: AccusedTable, t: Translate): string | null {
   if (step.kind === 'discharged' || step.kind === 'appeal-decided')
@@ -49,7 +54,11 @@ function ownCasesPage(served: readonly ServedCase[], documents: ReadonlySet<stri
 }
 
 export function ownCaseRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: ownCasesPath, view: 'integrity/own/index', page: (ctx) => loadOwnCasesPage(ctx, deps)})
+  listRoutes(router, deps, {
+    path: ownCasesPath,
+    view: 'integrity/own/index',
+    page: (ctx) => loadOwnCasesPage(ctx, deps),
+  })
   router.get(`${ownCasesPath}/:step`, (ctx) => showDocument(ctx, deps))
 }
 
@@ -59,7 +68,11 @@ async function loadServedCases(ctx: Ctx, deps: Deps): Promise<ServedCase[]> {
   const {actor} = ctx.state.caller
   if (!(await hasServedCase(db, actor))) return []
   const rows = await selectServedCases(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
-  const [dossiers, law, calendar] = await Promise.all([loadDossiers(db, rows), loadDisciplineLaw({deps, db}), holidayCalendar(db)])
+  const [dossiers, law, calendar] = await Promise.all([
+    loadDossiers(db, rows),
+    loadDisciplineLaw({deps, db}),
+    holidayCalendar(db),
+  ])
   const dueOf = (dossier: Dossier, id: string) =>
     listDocketDeadlines(dossier, law, today).flatMap((clock) => {
       const {state, lastDay} = calculateDeadlineTiming(clock, calendar, today)
@@ -70,7 +83,12 @@ async function loadServedCases(ctx: Ctx, deps: Deps): Promise<ServedCase[]> {
   return dossiers.flatMap((dossier) =>
     dossier.accused
       .filter(({officialId}) => officialId === actor.officialId)
-      .map((who) => ({docket: dossier.docket, who, own: listStepsVisibleToAccused({...dossier, who}), due: dueOf(dossier, who.id)})),
+      .map((who) => ({
+        docket: dossier.docket,
+        who,
+        own: listStepsVisibleToAccused({...dossier, who}),
+        due: dueOf(dossier, who.id),
+      })),
   )
 }
 

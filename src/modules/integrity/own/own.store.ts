@@ -1,4 +1,4 @@
-import {type Actor, cachedQuery, type Reader, createRowPrecheck} from '#core'
+import {type Actor, cachedQuery, createRowPrecheck, type Reader} from '#core'
 import {serviceStepNames} from './own.ts'
 
 type AccountIdentity = Pick<Actor, 'accountId' | 'officialId'>
@@ -25,8 +25,12 @@ export const selectServedCases = (db: Reader, {accountId, officialId}: AccountId
       ),
     )
 
-const mayBeAccused = createRowPrecheck((db) => db.selectFrom('accused').select('accountId').where('accountId', 'is not', null))
-const firstServed = cachedQuery((db: Reader, whose: AccountIdentity) => selectServedCases(db, whose).select('accused.id').limit(1))
+const mayBeAccused = createRowPrecheck((db) =>
+  db.selectFrom('accused').select('accountId').where('accountId', 'is not', null),
+)
+const firstServed = cachedQuery((db: Reader, whose: AccountIdentity) =>
+  selectServedCases(db, whose).select('accused.id').limit(1),
+)
 
 export const hasServedCase = async (db: Reader, {accountId, officialId}: AccountIdentity): Promise<boolean> =>
   (await mayBeAccused(db, {accountId})) && (await firstServed(db, {accountId, officialId})).length > 0

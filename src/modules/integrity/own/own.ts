@@ -1,7 +1,7 @@
 // Determines which parts of a docket an accused may read: the documents served on them and their own statements.
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listApplicableSteps, type ProceedingsView} from '../docket/standing.ts'
+import {listApplicableSteps, type ProceedingsView} from '../docket/state.ts'
 
 export const ownCasesPath = '/integrity/own'
 
@@ -18,12 +18,18 @@ export const serviceStepNames = Object.keys(servedDocumentKinds) as (keyof typeo
  * Finds the earlier step whose document a service step delivers. Returns undefined if the step is not a service step.
  */
 export const findServedDocumentStep = (before: ProceedingsView, {kind}: DocketStep): DocketStep | undefined =>
-  listApplicableSteps(before).findLast((step) => step.kind === servedDocumentKinds[kind as keyof typeof servedDocumentKinds])
+  listApplicableSteps(before).findLast(
+    (step) => step.kind === servedDocumentKinds[kind as keyof typeof servedDocumentKinds],
+  )
 
-const isServiceOnAccused = (step: DocketStep, {who}: ProceedingsView): step is DocketStep<keyof typeof servedDocumentKinds> =>
+const isServiceOnAccused = (
+  step: DocketStep,
+  {who}: ProceedingsView,
+): step is DocketStep<keyof typeof servedDocumentKinds> =>
   step.kind in servedDocumentKinds && step.accusedId === who?.id
 
-export const hasAccusedBeenServed = (whose: ProceedingsView): boolean => whose.steps.some((step) => isServiceOnAccused(step, whose))
+export const hasAccusedBeenServed = (whose: ProceedingsView): boolean =>
+  whose.steps.some((step) => isServiceOnAccused(step, whose))
 
 /**
  * A step that the accused may see. With `paper` the accused can read its document; with `outcome` only the result,
@@ -40,7 +46,9 @@ export function listStepsVisibleToAccused(whose: ProceedingsView): AccusedVisibl
   const steps = listApplicableSteps(whose)
   const served = new Set(
     steps.flatMap((step, at) =>
-      isServiceOnAccused(step, whose) ? (findServedDocumentStep({...whose, steps: steps.slice(0, at)}, step) ?? []) : [],
+      isServiceOnAccused(step, whose)
+        ? (findServedDocumentStep({...whose, steps: steps.slice(0, at)}, step) ?? [])
+        : [],
     ),
   )
   const isDecidedAfter = (at: number) =>
@@ -56,7 +64,9 @@ export function listStepsVisibleToAccused(whose: ProceedingsView): AccusedVisibl
       case 'members-changed':
         return (
           served.has(
-            whose.steps.slice(0, whose.steps.indexOf(step)).findLast(({kind}) => kind === 'inquiry-ordered') as DocketStep,
+            whose.steps
+              .slice(0, whose.steps.indexOf(step))
+              .findLast(({kind}) => kind === 'inquiry-ordered') as DocketStep,
           ) && 'paper'
         )
       case 'amended':

@@ -1,12 +1,17 @@
 // The docket step that ends a case without a penalty, because the accused is not guilty or the penalty is remitted
 // (งดโทษ).
-import {findAntiCorruptionFinding, isSeriousOffence, isClearedWithoutCharge, findAccusedLeavingDate} from '../branch/basis.ts'
-import {isUndecidedCase, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
-import {summariseResolutionForSigner, validateRecordedResolution, findResolvedPenalty} from '../resolution/resolved.ts'
+import {
+  findAccusedLeavingDate,
+  findAntiCorruptionFinding,
+  isClearedWithoutCharge,
+  isSeriousOffence,
+} from '../branch/basis.ts'
+import {deriveProceedingsState, findLastStep, isUndecidedCase} from '../docket/state.ts'
+import {findResolvedPenalty, summariseResolutionForSigner, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {isReadyForPenaltyDecision, isExemptAfterLeaving, findSuspensionInForce} from './course.ts'
+import {findSuspensionInForce, isExemptAfterLeaving, isReadyForPenaltyDecision} from './case-status.ts'
 import * as filing from './filing.ts'
 import {findPenaltyDeadlineAfterLeaving} from './penalty.ts'
 import * as say from './wording.ts'
@@ -27,7 +32,8 @@ type Ground = keyof typeof orderTextsByGround
 function listDischargeGrounds(now: DocketSnapshot): Ground[] {
   const resolved = findLastStep(now, 'resolved')?.details
   if (resolved?.guilt === 'none' || isClearedWithoutCharge(now)) return ['no-guilt']
-  if (isSeriousOffence(now)) return findAccusedLeavingDate(now) !== null && !findAntiCorruptionFinding(now) ? ['lapsed'] : []
+  if (isSeriousOffence(now))
+    return findAccusedLeavingDate(now) !== null && !findAntiCorruptionFinding(now) ? ['lapsed'] : []
   const innocent: Ground[] = resolved || findAntiCorruptionFinding(now) ? [] : ['no-guilt']
   if (isExemptAfterLeaving(now)) return [...innocent, 'left']
   return findResolvedPenalty(now) ? [] : [...innocent, 'pledge', 'warning']
@@ -43,7 +49,9 @@ export const dischargedStep = defineStepKind({
   when(now) {
     const [first] = listDischargeGrounds(now)
     // The time limit for punishment can expire at any stage of an undecided case.
-    return first === 'lapsed' ? possibleStepIf(isUndecidedCase(deriveProceedingsState(now))) : nextStepIf(first && isReadyForPenaltyDecision(now))
+    return first === 'lapsed'
+      ? possibleStepIf(isUndecidedCase(deriveProceedingsState(now)))
+      : nextStepIf(first && isReadyForPenaltyDecision(now))
   },
   letter: 'optional',
   isOrder: true,

@@ -6,12 +6,12 @@ import {conflict, type Problem} from '#lib'
 import {
   type DisciplinaryOrderInput,
   type DisciplinePlan,
-  recordDisciplinaryOrder,
   planDiscipline,
+  recordDisciplinaryOrder,
   revertDisciplinaryOrder,
 } from '#modules/personnel'
 import {readSignatureLines} from '#services/documents'
-import {orderRegister, issueRegisterNumber, formatDocumentNumber} from '#services/registers'
+import {formatDocumentNumber, issueRegisterNumber, orderRegister} from '#services/registers'
 import {type Day, formatDay} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
@@ -19,17 +19,18 @@ import type {PersonnelFileEffect} from '../docket/details.ts'
 import {docketSteps} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsEver} from '../docket/standing.ts'
+import {listStepsEver} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import type {DocketStepContext, StepDraft, DocketSnapshot} from '../step/step.ts'
-import {findPenaltyInForce, findSuspensionInForce} from './course.ts'
+import type {DocketSnapshot, DocketStepContext, StepDraft} from '../step/step.ts'
+import {findPenaltyInForce, findSuspensionInForce} from './case-status.ts'
 
 export type Order = Pick<DisciplinaryOrderInput, 'kind' | 'cut'> & {effect: PersonnelFileEffect | undefined}
 
 export const firstOfMonth = (day: Day): Day => `${day.slice(0, 8)}01`
 
-const isSuspendedOrDismissed = (now: DocketSnapshot): boolean => findSuspensionInForce(now) !== undefined || findPenaltyInForce(now)?.details.serious === true
+const isSuspendedOrDismissed = (now: DocketSnapshot): boolean =>
+  findSuspensionInForce(now) !== undefined || findPenaltyInForce(now)?.details.serious === true
 
 /**
  * Returns the accused's status once a suspension or dismissal ends: `back` at work, or `out` after leaving the service
@@ -46,7 +47,11 @@ export function reductionOf(now: DocketSnapshot): number {
   return details?.penalty === 'ลดเงินเดือน' ? (details.cutAMonth ?? 0) : 0
 }
 
-function buildDisciplineInput(now: DocketStepContext, orderedOn: Day, {effect, ...order}: Order): DisciplinaryOrderInput | null {
+function buildDisciplineInput(
+  now: DocketStepContext,
+  orderedOn: Day,
+  {effect, ...order}: Order,
+): DisciplinaryOrderInput | null {
   const {who, fromPaper = false} = now
   const officialId = who?.officialId
   if (!officialId || !effect) return null
@@ -66,13 +71,17 @@ export async function planOf(at: DocketStepContext, orderedOn: Day, order: Order
 }
 
 /** Reads the accused's personnel data on a date, by planning an order that changes nothing. */
-export const fileOf = (at: DocketStepContext, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
+export const fileOf = (at: DocketStepContext, day = at.today) =>
+  planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
 
 /**
  * Returns the accused's salary in the register on the order's date, or null if the penalty is not calculated from that
  * salary.
  */
-async function loadRegisteredSalary(at: DocketStepContext, {details: {salary, since, alreadyReduced}, onDay}: StepDraft<'penalty-ordered'>) {
+async function loadRegisteredSalary(
+  at: DocketStepContext,
+  {details: {salary, since, alreadyReduced}, onDay}: StepDraft<'penalty-ordered'>,
+) {
   return salary === null || since || alreadyReduced ? null : (await fileOf(at, onDay))?.salary
 }
 
@@ -131,7 +140,10 @@ export async function returnAsks(at: DocketStepContext) {
 type ReinstatementInput = {effectiveOn?: Day | null; positionNumber?: string | null}
 
 /** Builds the effect of an order that only ends a suspension, a dismissal or a salary reduction. */
-export function releaseOf(at: DocketStepContext, {effectiveOn = null, positionNumber = null}: ReinstatementInput): Promise<PersonnelFileEffect> {
+export function releaseOf(
+  at: DocketStepContext,
+  {effectiveOn = null, positionNumber = null}: ReinstatementInput,
+): Promise<PersonnelFileEffect> {
   const becomes = afterwards(at)
   const salaryBy = reductionOf(at)
   const ended = becomes === 'out' ? listStepsEver(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
@@ -177,7 +189,12 @@ export const problemAt = (field: string, key: string, values = {}): Problem => (
  * Validates that an order can take effect on `onDay`. `becomes` is the status that an order drafted now would produce;
  * a difference means that the draft is out of date.
  */
-export async function problemsOfEffect(at: DocketStepContext, onDay: Day, order: Order, becomes: PersonnelFileEffect['becomes']) {
+export async function problemsOfEffect(
+  at: DocketStepContext,
+  onDay: Day,
+  order: Order,
+  becomes: PersonnelFileEffect['becomes'],
+) {
   const {effect} = order
   if (effect?.from && effect.from !== 'month' && effect.from > onDay) return [problemAt('effectiveOn', 'ahead')]
   const plan = await planOf(at, onDay, order)
@@ -186,14 +203,20 @@ export async function problemsOfEffect(at: DocketStepContext, onDay: Day, order:
   return (plan?.problems ?? []).map(({about, message}) => ({field: about === 'post' ? 'positionNumber' : '', message}))
 }
 
-type RegisterOrderInput = Order & Pick<Parameters<typeof recordDisciplinaryOrder>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
+type RegisterOrderInput = Order &
+  Pick<Parameters<typeof recordDisciplinaryOrder>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
 
 /**
  * Enters a signed order in the register and gives the step's document the order's number. For an accused without a
  * personnel file, it only takes a number. An order recorded from paper keeps its own number.
  * @returns The order's ID in the register.
  */
-export async function enter(tx: Tx, at: DocketStepContext, {id, onDay}: DocketStep, entered: RegisterOrderInput): Promise<string | null> {
+export async function enter(
+  tx: Tx,
+  at: DocketStepContext,
+  {id, onDay}: DocketStep,
+  entered: RegisterOrderInput,
+): Promise<string | null> {
   const {kind, cut = null, effect, ...description} = entered
   const provinceId = at.docket.unitId
   const row = await docketSteps.locked(tx, id, null)
@@ -201,12 +224,15 @@ export async function enter(tx: Tx, at: DocketStepContext, {id, onDay}: DocketSt
   const signature = readSignatureLines(row.signature ?? '[]')
   const paperNumber = at.fromPaper ? row.letter : null
   const order =
-    discipline && (await recordDisciplinaryOrder(tx, at.deps, {...discipline, ...description, provinceId, signature, paperNumber}))
+    discipline &&
+    (await recordDisciplinaryOrder(tx, at.deps, {...discipline, ...description, provinceId, signature, paperNumber}))
   if (at.fromPaper) return order?.id ?? null
   const holder = {subject: docketStepSubject, subjectId: id, label: description.subject, on: onDay}
   const letter =
     order?.written ??
-    formatDocumentNumber(await issueRegisterNumber(tx, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
+    formatDocumentNumber(
+      await issueRegisterNumber(tx, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder),
+    )
   await docketSteps.change(tx, row, {letter}, 'step-numbered', {unitId: provinceId})
   return order?.id ?? null
 }
@@ -230,7 +256,11 @@ export async function release(tx: Tx, at: DocketStepContext, step: DocketStep<'d
  * Undoes an order's effect on the personnel file. It is the `revert` handler of every order entered by
  * `registerDisciplinaryOrder`.
  */
-export async function revert(tx: Tx, _at: DocketStepContext, {details}: {details: {effect?: PersonnelFileEffect; orderId?: string | null}}) {
+export async function revert(
+  tx: Tx,
+  _at: DocketStepContext,
+  {details}: {details: {effect?: PersonnelFileEffect; orderId?: string | null}},
+) {
   // Earlier releases did not store which register order ended a suspension, so such a step cannot be reverted.
   if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
   if (details.orderId) await revertDisciplinaryOrder(tx, details.orderId)

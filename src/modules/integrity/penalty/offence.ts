@@ -33,13 +33,17 @@ export function parseCitedSections(text: string): string[] {
  * Returns true if the text cites the section on serious offences. One such citation suffices, because a serious offence
  * may also cite the duty that was breached.
  */
-const citesSerious = (text: string): boolean => parseCitedSections(text).some((each) => each.split(' ')[0] === seriousSection)
+const citesSerious = (text: string): boolean =>
+  parseCitedSections(text).some((each) => each.split(' ')[0] === seriousSection)
 
 /**
  * Loads the sections in the office's setting that apply to serious or to minor offences. The result is empty if the
  * office has listed no sections.
  */
-export async function loadOffenceSections({db, today}: Pick<DocketStepContext, 'db' | 'today'>, serious: boolean): Promise<string[]> {
+export async function loadOffenceSections(
+  {db, today}: Pick<DocketStepContext, 'db' | 'today'>,
+  serious: boolean,
+): Promise<string[]> {
   const listed = await readSetting(db, 'integrity.offenceSections', today)
   return listed.flatMap(parseCitedSections).filter((each) => citesSerious(each) === serious)
 }

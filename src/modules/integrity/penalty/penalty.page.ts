@@ -1,10 +1,10 @@
 // The docket panel that points out where an accused's personnel file needs attention: a suspension in force, or an
 // absence with no case recorded. A docket changes the file only through orders.
-import {officialPath, listAbsenteesWithoutCase} from '#modules/personnel'
+import {listAbsenteesWithoutCase, officialPath} from '#modules/personnel'
 import {newStepPath} from '../docket/docket.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsEver} from '../docket/standing.ts'
-import {findSuspensionInForce} from './course.ts'
+import {listStepsEver} from '../docket/state.ts'
+import {findSuspensionInForce} from './case-status.ts'
 import {mustEndSuspension} from './suspension.ts'
 
 export const personnelFileNoticesSection: DocketSection = async ({deps, opened, t}) => {
@@ -29,7 +29,9 @@ export const personnelFileNoticesSection: DocketSection = async ({deps, opened, 
     })
     const back = newStepPath(id, 'brought-back', who.id)
     return [
-      ...(findSuspensionInForce(whose) ? [mustEndSuspension(whose) ? notice('overdue', back) : notice('away', back, 'info')] : []),
+      ...(findSuspensionInForce(whose)
+        ? [mustEndSuspension(whose) ? notice('overdue', back) : notice('away', back, 'info')]
+        : []),
       ...(officialId && absent.includes(officialId)
         ? [notice('absent', `${officialPath(officialId)}/correction`)]
         : []),

@@ -1,14 +1,21 @@
 // Builds the document of a penalty order. The official receives this document, so it contains only text that the
 // officer wrote for it.
 import type {Penalty} from '#modules/committee'
-import {civilServiceAct, antiCorruptionAct} from '../acts.ts'
+import {antiCorruptionAct, civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis} from '../branch/basis.ts'
 import {summariseResolutionForSigner} from '../resolution/resolved.ts'
-import type {DocketStepContext, StepDraft, StepDocument} from '../step/step.ts'
+import type {DocketStepContext, StepDocument, StepDraft} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {isSeriousPenalty, findLastBindingRuling, findStepRequiredByRuling, findPenaltyInForce, type BindingRuling, findSuspensionInForce} from './course.ts'
+import {
+  type BindingRuling,
+  findLastBindingRuling,
+  findPenaltyInForce,
+  findStepRequiredByRuling,
+  findSuspensionInForce,
+  isSeriousPenalty,
+} from './case-status.ts'
 import {citedAs, effectiveFromText, returnText} from './filing.ts'
-import {type PenaltyParameters, loadPenaltyParameters} from './numbers.ts'
+import {loadPenaltyParameters, type PenaltyParameters} from './numbers.ts'
 import * as say from './wording.ts'
 
 function formatAppealRights(at: DocketStepContext, ruling: BindingRuling | undefined, days: PenaltyParameters): string {
@@ -23,7 +30,13 @@ function formatAppealRights(at: DocketStepContext, ruling: BindingRuling | undef
 
 /** Returns the section of the Act that authorises the penalty order. */
 export const getAuthorisingSection = (at: DocketStepContext, serious: boolean, isRuled: boolean): string =>
-  isRuled ? 'มาตรา 105' : determineProceedingsBasis(at) === 'nacc-unusual-wealth' ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
+  isRuled
+    ? 'มาตรา 105'
+    : determineProceedingsBasis(at) === 'nacc-unusual-wealth'
+      ? 'มาตรา 57'
+      : serious
+        ? 'มาตรา 97'
+        : 'มาตรา 96'
 
 /**
  * Returns the sentence on how pay is restored when the current penalty order is cancelled, or null if that order did
@@ -47,7 +60,10 @@ function formatPenaltyClause({who, proposedText}: DocketStepContext, penalty: Pe
   return `ลงโทษ${penalty.replace(/ออก$/, '')} ${who?.name} ออกจากราชการ ${particulars}`
 }
 
-export async function buildPenaltyDocument(at: DocketStepContext, {details, words: text}: StepDraft<'penalty-ordered'>): Promise<StepDocument> {
+export async function buildPenaltyDocument(
+  at: DocketStepContext,
+  {details, words: text}: StepDraft<'penalty-ordered'>,
+): Promise<StepDocument> {
   const {penalty, serious, effect, leniency, since} = details
   const ruling = findStepRequiredByRuling(at) ? findLastBindingRuling(at) : undefined
   const old = findPenaltyInForce(at)

@@ -5,29 +5,36 @@ import type {Penalty} from '#modules/committee'
 import {type Day, formatBaht} from '#thai'
 import {field} from '#web'
 import {civilServiceAct} from '../acts.ts'
-import {determineProceedingsBasis, findAntiCorruptionFinding, isSeriousOffence, isClearedWithoutCharge, findAccusedLeavingDate, findInquiryOpinion} from '../branch/basis.ts'
+import {
+  determineProceedingsBasis,
+  findAccusedLeavingDate,
+  findAntiCorruptionFinding,
+  findInquiryOpinion,
+  isClearedWithoutCharge,
+  isSeriousOffence,
+} from '../branch/basis.ts'
 import type {DocketStepDetails, PersonnelFileEffect} from '../docket/details.ts'
-import {listStepsEver, findLastStep} from '../docket/standing.ts'
+import {findLastStep, listStepsEver} from '../docket/state.ts'
 import {loadDisciplineLaw} from '../law.ts'
-import {validateRecordedResolution, findResolvedPenalty, validateRateAgainstResolution} from '../resolution/resolved.ts'
+import {findResolvedPenalty, validateRateAgainstResolution, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketStepContext, type StepDraft, type DocketSnapshot, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, type StepDraft} from '../step/step.ts'
 import {
   comparePenaltyTerms,
-  isSeriousPenalty,
-  isReadyForPenaltyDecision,
-  isExemptAfterLeaving,
   findLastBindingRuling,
+  findPenaltyInForce,
   findRetroactivePenaltyDate,
   findStepRequiredByRuling,
+  isExemptAfterLeaving,
+  isReadyForPenaltyDecision,
+  isSeriousPenalty,
   listPenaltiesByGravity,
-  findPenaltyInForce,
-} from './course.ts'
+} from './case-status.ts'
 import * as filing from './filing.ts'
 import {loadPenaltyParameters} from './numbers.ts'
-import {loadOffenceSections, validateOffenceSection, parseCitedSections, unusualWealthSection} from './offence.ts'
+import {loadOffenceSections, parseCitedSections, unusualWealthSection, validateOffenceSection} from './offence.ts'
 import {buildPenaltyDocument, getAuthorisingSection} from './penalty.paper.ts'
-import {formatSalaryCutAmount, offenceText, formatPayEffect, penaltyText, formatPenaltyTerms} from './wording.ts'
+import {formatPayEffect, formatPenaltyTerms, formatSalaryCutAmount, offenceText, penaltyText} from './wording.ts'
 
 /**
  * Calculates `percent` per cent of a salary, rounded down to a multiple of `step`. The salary, the step and the result
@@ -47,7 +54,9 @@ const {problemAt} = filing
 function listPermittedPenalties(now: DocketSnapshot): Penalty[] {
   const bound = findStepRequiredByRuling(now) ? findLastBindingRuling(now)?.penalty : findResolvedPenalty(now)
   if (bound) return [bound]
-  return determineProceedingsBasis(now) === 'nacc-unusual-wealth' ? ['ไล่ออก'] : listPenaltiesByGravity(isSeriousOffence(now))
+  return determineProceedingsBasis(now) === 'nacc-unusual-wealth'
+    ? ['ไล่ออก']
+    : listPenaltiesByGravity(isSeriousOffence(now))
 }
 
 /**
@@ -66,11 +75,20 @@ export async function findPenaltyDeadlineAfterLeaving(at: DocketStepContext): Pr
 
 function suggestOffenceSection(now: DocketSnapshot, serious: boolean): string {
   if (determineProceedingsBasis(now) === 'nacc-unusual-wealth') return unusualWealthSection
-  const others = [findPenaltyInForce(now), findLastStep(now, 'charged'), findAntiCorruptionFinding(now)].map((step) => step?.details.section)
-  return [others[0], findInquiryOpinion(now)?.section, ...others].find((each) => each && !validateOffenceSection(each, serious)) ?? ''
+  const others = [findPenaltyInForce(now), findLastStep(now, 'charged'), findAntiCorruptionFinding(now)].map(
+    (step) => step?.details.section,
+  )
+  return (
+    [others[0], findInquiryOpinion(now)?.section, ...others].find(
+      (each) => each && !validateOffenceSection(each, serious),
+    ) ?? ''
+  )
 }
 
-async function validatePenaltySection(at: DocketStepContext, {section, serious}: DocketStepDetails['penalty-ordered']): Promise<Problem[]> {
+async function validatePenaltySection(
+  at: DocketStepContext,
+  {section, serious}: DocketStepDetails['penalty-ordered'],
+): Promise<Problem[]> {
   if (serious && determineProceedingsBasis(at) === 'nacc-unusual-wealth')
     return parseCitedSections(section)[0] === unusualWealthSection
       ? []
@@ -105,7 +123,11 @@ async function loadBaseSalary(at: DocketStepContext, since: Day | undefined): Pr
  * Returns the default start of the order's effect on the personnel file. The officer can state another date for a
  * dismissal or a return to work.
  */
-function getDefaultEffectiveFrom(at: DocketStepContext, penalty: Penalty, since: Day | undefined): PersonnelFileEffect['from'] {
+function getDefaultEffectiveFrom(
+  at: DocketStepContext,
+  penalty: Penalty,
+  since: Day | undefined,
+): PersonnelFileEffect['from'] {
   const becomes = getStatusAfterPenalty(at, penalty)
   if (!since) return isSalaryPenalty(penalty) && becomes === null ? 'month' : null
   if (becomes !== null) return filing.dismissedOn(at) ?? null
@@ -139,14 +161,23 @@ async function buildPenaltyQuestions(at: DocketStepContext) {
   const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
   const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
   const serious = choices.some(isSeriousPenalty)
-  const isLowered = choices.some((penalty) => findRetroactivePenaltyDate(at, {penalty, cutPercent: null, cutMonths: null}))
+  const isLowered = choices.some((penalty) =>
+    findRetroactivePenaltyDate(at, {penalty, cutPercent: null, cutMonths: null}),
+  )
   const suggestions = await loadOffenceSections(at, serious)
   const more = {
-    ...(isSlight && {leniency: ask.optionalSingleChoice(ask.translatedChoices('penalty.leniency', ['slight', 'mitigated']))}),
-    ...(choices.some(isSalaryPenalty) && {
-      cutPercent: ask.optionalSingleChoice(toNumberChoices([...new Set(Object.values(law.percents).flat())]), mediumWidth),
+    ...(isSlight && {
+      leniency: ask.optionalSingleChoice(ask.translatedChoices('penalty.leniency', ['slight', 'mitigated'])),
     }),
-    ...(choices.includes('ตัดเงินเดือน') && {cutMonths: ask.optionalSingleChoice(toNumberChoices(law.months), mediumWidth)}),
+    ...(choices.some(isSalaryPenalty) && {
+      cutPercent: ask.optionalSingleChoice(
+        toNumberChoices([...new Set(Object.values(law.percents).flat())]),
+        mediumWidth,
+      ),
+    }),
+    ...(choices.includes('ตัดเงินเดือน') && {
+      cutMonths: ask.optionalSingleChoice(toNumberChoices(law.months), mediumWidth),
+    }),
     ...(choices.some(isSalaryPenalty) && !file?.salary && {salary: salaryQuestion}),
     ...(at.fromPaper && choices.includes('ลดเงินเดือน') && Boolean(file?.salary) && paperReductionQuestions),
     ...(serious ? !isLowered && {effectiveOn: filing.effectiveOnAsk('penalty.outOn')} : await filing.returnAsks(at)),
@@ -166,7 +197,8 @@ async function buildPenaltyQuestions(at: DocketStepContext) {
   }
 }
 
-const getStatusAfterPenalty = (now: DocketSnapshot, penalty: Penalty): PersonnelFileEffect['becomes'] => (isSeriousPenalty(penalty) ? 'out' : filing.afterwards(now))
+const getStatusAfterPenalty = (now: DocketSnapshot, penalty: Penalty): PersonnelFileEffect['becomes'] =>
+  isSeriousPenalty(penalty) ? 'out' : filing.afterwards(now)
 
 const toDisciplinaryOrder = ({penalty, cutAMonth, cutMonths, effect}: DocketStepDetails['penalty-ordered']) => ({
   kind: 'punish' as const,
@@ -174,7 +206,10 @@ const toDisciplinaryOrder = ({penalty, cutAMonth, cutMonths, effect}: DocketStep
   cut: penalty === 'ตัดเงินเดือน' && cutAMonth !== null ? {aMonth: cutAMonth, months: cutMonths ?? 1} : null,
 })
 
-async function validatePenaltyOrder(at: DocketStepContext, {details, onDay}: StepDraft<'penalty-ordered'>): Promise<Problem[]> {
+async function validatePenaltyOrder(
+  at: DocketStepContext,
+  {details, onDay}: StepDraft<'penalty-ordered'>,
+): Promise<Problem[]> {
   const {penalty, since} = details
   if (!listPermittedPenalties(at).includes(penalty) || since !== findRetroactivePenaltyDate(at, details))
     return [{field: '', message: {key: 'docket.problem.overtaken'}}]
@@ -202,9 +237,17 @@ export const penaltyOrderedStep = defineStepKind({
   when(now) {
     if (findStepRequiredByRuling(now) === 'penalty-ordered') return 'next'
     const resolved = findLastStep(now, 'resolved')?.details
-    if (!isReadyForPenaltyDecision(now) || isExemptAfterLeaving(now) || isClearedWithoutCharge(now) || resolved?.guilt === 'none') return false
+    if (
+      !isReadyForPenaltyDecision(now) ||
+      isExemptAfterLeaving(now) ||
+      isClearedWithoutCharge(now) ||
+      resolved?.guilt === 'none'
+    )
+      return false
     // The governor may impose a penalty even if the inquiry committee found no guilt.
-    return !resolved && !findAntiCorruptionFinding(now) && findInquiryOpinion(now)?.guilt === 'none' ? 'possible' : 'next'
+    return !resolved && !findAntiCorruptionFinding(now) && findInquiryOpinion(now)?.guilt === 'none'
+      ? 'possible'
+      : 'next'
   },
   words: 'required',
   own: ['words'],
@@ -239,7 +282,15 @@ export const penaltyOrderedStep = defineStepKind({
     const section = input.section.replace(/^(มาตรา|ม\.)\s*/, '')
     const links = {replacesStepId: findPenaltyInForce(at)?.id ?? null, orderId: null, ...(since && {since})}
     const money = {salary, cutPercent, cutMonths, cutAMonth, ...(alreadyReduced && {alreadyReduced})}
-    return {penalty, serious: isSeriousPenalty(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}
+    return {
+      penalty,
+      serious: isSeriousPenalty(penalty),
+      section,
+      ...money,
+      ...links,
+      effect,
+      ...(leniency && {leniency}),
+    }
   },
   problems: async (at, draft) => [
     ...(await validatePenaltySection(at, draft.details)),

@@ -1,14 +1,20 @@
 // The docket steps that notify the punished official and the paying office of a penalty.
 
 import {findPayingOffice} from '#modules/personnel'
-import {listStepsEver, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, listStepsEver} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepFactsBlock, formatDocketDocumentDate, signerNamePlaceholder, thai} from '../step/paper.ts'
 import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {nextStepIf, defineStepKind} from '../step/step.ts'
+import {defineStepKind, nextStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {isCaseTerminated, findOrderAwaitingPayerNotice, findStepRequiredByRuling, findPenaltyInForce, findPenaltyService} from './course.ts'
+import {
+  findOrderAwaitingPayerNotice,
+  findPenaltyInForce,
+  findPenaltyService,
+  findStepRequiredByRuling,
+  isCaseTerminated,
+} from './case-status.ts'
 import {citedAs} from './filing.ts'
 import * as say from './wording.ts'
 import {formatAccusedWithPost, penaltyName} from './wording.ts'
@@ -19,7 +25,10 @@ export const penaltyServedStep = defineStepKind({
   area: 'penalty',
   about: 'accused',
   by: 'edit',
-  when: (now) => nextStepIf(findPenaltyInForce(now) && !findPenaltyService(now) && !findStepRequiredByRuling(now) && !isCaseTerminated(now)),
+  when: (now) =>
+    nextStepIf(
+      findPenaltyInForce(now) && !findPenaltyService(now) && !findStepRequiredByRuling(now) && !isCaseTerminated(now),
+    ),
   earliest: (now) => findPenaltyInForce(now)?.onDay,
   files: 'optional',
   own: ['onDay', 'files'],
@@ -61,7 +70,8 @@ export const payerNotifiedStep = defineStepKind({
   about: 'accused',
   by: 'edit',
   // The step is optional for a closed docket, so that dockets closed before this step existed are not reopened.
-  when: (now) => findOrderAwaitingPayerNotice(now) !== undefined && (deriveProceedingsState(now) === 'final' ? 'possible' : 'next'),
+  when: (now) =>
+    findOrderAwaitingPayerNotice(now) !== undefined && (deriveProceedingsState(now) === 'final' ? 'possible' : 'next'),
   earliest: (now) => findOrderAwaitingPayerNotice(now)?.onDay,
   letter: 'optional',
   async asks({db, who, today}) {

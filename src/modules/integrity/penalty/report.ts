@@ -5,31 +5,32 @@ import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {alertUnsignedEnding} from '../docket/oversight.ts'
-import {findLastStep, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {findReportingAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, buildAccusationQuestion, describeAccusation, thai} from '../step/paper.ts'
-import {type DocketSnapshot, nextStepIf, defineStepKind} from '../step/step.ts'
+import {buildAccusationQuestion, buildStepFactsBlock, describeAccusation, thai} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
-  findPendingAppeal,
   findCaseDecision,
-  isLaterStep,
-  isCaseTerminated,
-  isSeriousPenalty,
-  findOrderAwaitingPayerNotice,
-  findStepRequiredByRuling,
-  findPenaltyInForce,
   findDecisionReport,
+  findOrderAwaitingPayerNotice,
+  findPenaltyInForce,
   findPenaltyService,
+  findPendingAppeal,
+  findStepRequiredByRuling,
   findSuspensionInForce,
-} from './course.ts'
+  isCaseTerminated,
+  isLaterStep,
+  isSeriousPenalty,
+} from './case-status.ts'
 import {citedAs} from './filing.ts'
 import * as say from './wording.ts'
 
 const commonStepOptions = {area: 'penalty', about: 'accused', by: 'edit'} as const
 const superiors = ask.translatedChoices('penalty.superior', ['ministry-subcommittee', 'ocsc'])
-const findReportAddressee = (now: DocketSnapshot) => findReportingAuthority(now, findLastStep(now, 'resolved')?.details.by ?? null)
+const findReportAddressee = (now: DocketSnapshot) =>
+  findReportingAuthority(now, findLastStep(now, 'resolved')?.details.by ?? null)
 
 function describeDecision(now: DocketSnapshot, step: DocketStep): string {
   if (step.kind === 'discharged') return thai(`penalty.discharge.${step.details.way ?? 'no-guilt'}`)
@@ -43,7 +44,13 @@ export const decisionReportedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'reported-up',
   signed: true,
-  when: (now) => nextStepIf(findCaseDecision(now) && !findDecisionReport(now) && !isCaseTerminated(now) && deriveProceedingsState(now) !== 'final'),
+  when: (now) =>
+    nextStepIf(
+      findCaseDecision(now) &&
+        !findDecisionReport(now) &&
+        !isCaseTerminated(now) &&
+        deriveProceedingsState(now) !== 'final',
+    ),
   letter: 'optional',
   words: 'optional',
   asks(at) {
@@ -113,7 +120,8 @@ export const superiorAnsweredStep = defineStepKind({
   ...commonStepOptions,
   kind: 'superior-answered',
   when(now) {
-    if (!findDecisionReport(now) || isAnswered(now) || isCaseTerminated(now) || findStepRequiredByRuling(now)) return false
+    if (!findDecisionReport(now) || isAnswered(now) || isCaseTerminated(now) || findStepRequiredByRuling(now))
+      return false
     return deriveProceedingsState(now) === 'reported-up' ? 'next' : 'possible'
   },
   earliest: (now) => findDecisionReport(now)?.onDay,
@@ -140,8 +148,19 @@ export const caseClosedStep = defineStepKind({
   kind: 'closed',
   when(now) {
     const owed = findStepRequiredByRuling(now)
-    const isOpen = findSuspensionInForce(now) || findPendingAppeal(now) || findOrderAwaitingPayerNotice(now) || (findPenaltyInForce(now) && !findPenaltyService(now))
-    if (!findDecisionReport(now) || isOpen || (owed && owed !== 'anew') || isCaseTerminated(now) || deriveProceedingsState(now) === 'final') return false
+    const isOpen =
+      findSuspensionInForce(now) ||
+      findPendingAppeal(now) ||
+      findOrderAwaitingPayerNotice(now) ||
+      (findPenaltyInForce(now) && !findPenaltyService(now))
+    if (
+      !findDecisionReport(now) ||
+      isOpen ||
+      (owed && owed !== 'anew') ||
+      isCaseTerminated(now) ||
+      deriveProceedingsState(now) === 'final'
+    )
+      return false
     return !owed && (isAnswered(now) || findLastStep(now, 'appeal-decided')) ? 'next' : 'possible'
   },
   earliest: (now) => now.steps.findLast(({accusedId}) => accusedId === now.who?.id)?.onDay,
@@ -153,6 +172,7 @@ export const caseClosedStep = defineStepKind({
   async done(tx, at, step) {
     // Raise an alert only if a ruling has not been carried out. Otherwise, closing merely files a decision that was
     // signed and reported.
-    if (findStepRequiredByRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)})) await alertUnsignedEnding(tx, at, step)
+    if (findStepRequiredByRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)}))
+      await alertUnsignedEnding(tx, at, step)
   },
 })

@@ -1,13 +1,13 @@
 // The docket steps that suspend an official during a disciplinary case (s.101), review the suspension, and reinstate
 // the official.
 import {civilServiceAct} from '../acts.ts'
-import {isSeriousOffence, findAccusedLeavingDate} from '../branch/basis.ts'
-import {listStepsEver, isUndecidedCase, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
+import {findAccusedLeavingDate, isSeriousOffence} from '../branch/basis.ts'
+import {deriveProceedingsState, isUndecidedCase, listStepsEver, type ProceedingsView} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type DocketStepContext, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {isLaterStep, findSuspensionInForce} from './course.ts'
+import {findSuspensionInForce, isLaterStep} from './case-status.ts'
 import * as filing from './filing.ts'
 import {loadPenaltyParameters} from './numbers.ts'
 import * as say from './wording.ts'
@@ -27,7 +27,9 @@ const toDisciplinaryOrder = ({removed, effect}: {removed?: boolean; effect?: fil
 function buildCauseQuestion(at: DocketStepContext): ask.StepQuestion<string> {
   const offered = [...(isSeriousOffence(at) ? ['serious'] : []), 'prosecuted', 'suspected']
   const accepted = ask.singleChoice(ask.translatedChoices('penalty.cause', [...offered, 'criminal']))
-  return at.isCorrection ? accepted : {...accepted, widget: ask.singleChoice(ask.translatedChoices('penalty.cause', offered)).widget}
+  return at.isCorrection
+    ? accepted
+    : {...accepted, widget: ask.singleChoice(ask.translatedChoices('penalty.cause', offered)).widget}
 }
 
 export const suspendedStep = defineStepKind({
@@ -35,7 +37,8 @@ export const suspendedStep = defineStepKind({
   kind: 'suspended',
   signed: true,
   handed: true,
-  when: (now) => possibleStepIf(isCaseUndecided(now) && !findSuspensionInForce(now) && findAccusedLeavingDate(now) === null),
+  when: (now) =>
+    possibleStepIf(isCaseUndecided(now) && !findSuspensionInForce(now) && findAccusedLeavingDate(now) === null),
   words: 'required',
   asks: (at) => ({
     how: ask.singleChoice(ask.translatedChoices('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
@@ -90,7 +93,10 @@ export const suspendedStep = defineStepKind({
 export function mustEndSuspension(now: ProceedingsView): boolean {
   const review = listStepsEver(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isLaterStep(review, findSuspensionInForce(now))) return true
-  return findAccusedLeavingDate(now) !== null || (!isCaseUndecided(now) && !['to-send-on', 'handed-over'].includes(deriveProceedingsState(now)))
+  return (
+    findAccusedLeavingDate(now) !== null ||
+    (!isCaseUndecided(now) && !['to-send-on', 'handed-over'].includes(deriveProceedingsState(now)))
+  )
 }
 
 export const suspensionReviewedStep = defineStepKind({
@@ -105,7 +111,9 @@ export const suspensionReviewedStep = defineStepKind({
 })
 
 const suspensionClause = (at: DocketStepContext) =>
-  at.proposedText?.includes(`"opening":"ตามที่ได้สั่ง${formatSuspensionTitle(findSuspensionInForce(at)?.details.removed)}แก่ `)
+  at.proposedText?.includes(
+    `"opening":"ตามที่ได้สั่ง${formatSuspensionTitle(findSuspensionInForce(at)?.details.removed)}แก่ `,
+  )
     ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
     : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
 
@@ -113,7 +121,8 @@ const suspensionClause = (at: DocketStepContext) =>
  * Returns the phrase that introduces the reason for a reinstatement. An order submitted by an earlier release keeps its
  * shorter phrase.
  */
-const reasonLeadIn = ({proposedText}: DocketStepContext) => (proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้')
+const reasonLeadIn = ({proposedText}: DocketStepContext) =>
+  proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้'
 
 export const reinstatedStep = defineStepKind({
   ...commonStepOptions,
@@ -137,7 +146,11 @@ export const reinstatedStep = defineStepKind({
           ตามที่ได้สั่งให้${suspensionClause(at)} นั้น ${reasonLeadIn(at)}
           {เหตุผล}
           ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
-      required: {ผู้ถูกสั่ง: say.formatAccusedWithPost(at), เหตุผล: say.buildParagraphBlocks(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},
+      required: {
+        ผู้ถูกสั่ง: say.formatAccusedWithPost(at),
+        เหตุผล: say.buildParagraphBlocks(text),
+        ข้อสั่งการ: filing.returnText(at, effect) ?? '',
+      },
       optional: {ข้อสั่งการเดิม: getSuspensionVerb(findSuspensionInForce(at)?.details.removed)},
     }),
   }),

@@ -6,10 +6,10 @@ import {addMonths, type Day, formatBaht, formatMonth} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis, findAntiCorruptionFinding} from '../branch/basis.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
-import {listStepsEver, findLastStep} from '../docket/standing.ts'
-import {thai, formatNameWithPost} from '../step/paper.ts'
+import {findLastStep, listStepsEver} from '../docket/state.ts'
+import {formatNameWithPost, thai} from '../step/paper.ts'
 import type {DocketSnapshot} from '../step/step.ts'
-import {isSeriousPenalty, type BindingRuling} from './course.ts'
+import {type BindingRuling, isSeriousPenalty} from './case-status.ts'
 import {citedAs} from './filing.ts'
 
 export const formatAccusedWithPost = ({who}: DocketSnapshot): string => (who ? formatNameWithPost(who) : '')

@@ -4,7 +4,7 @@ import type {Deps, Reader, Translate} from '#core'
 import {searchText} from '#thai'
 import {mentionsFullName} from '../docket/concern.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {listRegisteredOfficeHolders, listDocketOfficeHolders} from '../docket/guard.store.ts'
+import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../docket/guard.store.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {type AccusedPositionRank, findDisciplinaryAuthority} from './power.ts'
@@ -42,7 +42,9 @@ export async function findGovernorSubstitute({db, deps, bars}: ExclusionContext)
   // Use today's post holders even for a backdated step, because no one may have had an account on that earlier date.
   const today = deps.clock.today()
   const holdersOf = async (office: 'governor' | 'deputy-governor') =>
-    (await listDocketOfficeHolders(db, today, await listRegisteredOfficeHolders(db, today, [office]))).filter(({holds}) => holds.includes(office))
+    (await listDocketOfficeHolders(db, today, await listRegisteredOfficeHolders(db, today, [office]))).filter(
+      ({holds}) => holds.includes(office),
+    )
   if (!(await holdersOf('governor')).some((one) => isBarredFromDocket({bars}, one))) return null
   return (await holdersOf('deputy-governor')).some((one) => !isBarredFromDocket({bars}, one))
     ? 'deputy-governor'
@@ -55,7 +57,9 @@ export async function isSignerBarred(at: ExclusionContext, signer: string): Prom
   // Match the governor's title only at the start. Later in the text, it may name the position for which a deputy acts.
   if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await findGovernorSubstitute(at))) return true
   if (!at.bars.some((bar) => mentionsFullName(written, bar))) return false
-  const named = (await listDocketOfficeHolders(at.db, at.deps.clock.today())).filter((one) => mentionsFullName(written, one))
+  const named = (await listDocketOfficeHolders(at.db, at.deps.clock.today())).filter((one) =>
+    mentionsFullName(written, one),
+  )
   // Check the post holders' identities, because a post holder may merely have the same name as the accused.
   return named.length > 0 && named.every((one) => isBarredFromDocket(at, one))
 }

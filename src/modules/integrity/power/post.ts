@@ -7,11 +7,11 @@ import {levelsByPositionType, type OfficialPositionSummary, personnelTypes, posi
 import type {AccusedPosition} from '../docket/details.ts'
 import {accusedRows} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {listStepsEver, isUndecidedCase, isAwaitingScreening, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsEver} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type DocketStepContext, possibleStepIf, type ReportFieldError, defineStepKind} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, possibleStepIf, type ReportFieldError} from '../step/step.ts'
 import {formatDisciplinaryAuthority} from './commander.ts'
 import {civilServant, findDisciplinaryAuthority} from './power.ts'
 
@@ -36,10 +36,13 @@ export const buildPostQuestions = (post: AccusedPosition) => ({
     {...fieldOptions('rank', `${post.positionType} ${post.positionLevel}`), help: 'power.help.rank'},
   ),
   agency: ask.optionalText(255, fieldOptions('agency', post.agency)),
-  administration: ask.optionalSingleChoice(ask.translatedChoices('power.administration', ['provincial', 'central', 'elsewhere']), {
-    ...fieldOptions('administration', post.administration),
-    help: 'power.help.administration',
-  }),
+  administration: ask.optionalSingleChoice(
+    ask.translatedChoices('power.administration', ['provincial', 'central', 'elsewhere']),
+    {
+      ...fieldOptions('administration', post.administration),
+      help: 'power.help.administration',
+    },
+  ),
   department: ask.optionalText(255, fieldOptions('department', post.department)),
   ministry: ask.optionalText(255, fieldOptions('ministry', post.ministry)),
 })
@@ -48,13 +51,18 @@ export const buildPostQuestions = (post: AccusedPosition) => ({
  * Builds and validates position details from form input. If the entered agency matches that of a position in `known`,
  * its agency ID is reused.
  */
-export function postFromInput(input: ask.StepAnswers<ReturnType<typeof buildPostQuestions>>, known: AccusedPosition[], refuse: ReportFieldError): AccusedPosition {
+export function postFromInput(
+  input: ask.StepAnswers<ReturnType<typeof buildPostQuestions>>,
+  known: AccusedPosition[],
+  refuse: ReportFieldError,
+): AccusedPosition {
   const {personnelType, agency, administration, department, ministry} = input
   const [positionType = null, positionLevel = null] = (personnelType === civilServant && input.rank?.split(' ')) || []
   const agencyId = known.find((each) => each.agency === agency)?.agencyId ?? null
   const placed = {personnelType, positionType, positionLevel, administration}
   if (findDisciplinaryAuthority(placed).missing === 'positionLevel') refuse('rank', 'power.problem.rank')
-  if (findDisciplinaryAuthority(placed).missing === 'administration') refuse('administration', 'power.problem.administration')
+  if (findDisciplinaryAuthority(placed).missing === 'administration')
+    refuse('administration', 'power.problem.administration')
   return {...placed, post: input.post, agency, agencyId, department, ministry}
 }
 
@@ -65,7 +73,8 @@ export function postFromInput(input: ask.StepAnswers<ReturnType<typeof buildPost
 export async function syncAccusedPost(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
   const {docket, who} = at
   const post = listStepsEver(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
-  if (who && post && hasChangedFields(who, post)) await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
+  if (who && post && hasChangedFields(who, post))
+    await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
 
 /** Validates that the governor is the disciplinary authority over the accused, and can therefore proceed. */
@@ -84,7 +93,8 @@ export const postStatedStep = defineStepKind({
   when(now) {
     const state = deriveProceedingsState(now)
     if (now.docket.kind !== 'complaint' || !now.who) return false
-    const isWanted = findDisciplinaryAuthority(now.who).holder === null && (isAwaitingScreening(state) || isUndecidedCase(state))
+    const isWanted =
+      findDisciplinaryAuthority(now.who).holder === null && (isAwaitingScreening(state) || isUndecidedCase(state))
     return isWanted ? 'next' : possibleStepIf(!isFinalDocketState(state))
   },
   asks: ({who}) => ({...buildPostQuestions(pickPostDetails(who as AccusedTable)), source: ask.text(240)}),

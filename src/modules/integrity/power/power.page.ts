@@ -5,10 +5,10 @@ import {callout, fact} from '#web'
 import {isFinalDocketState, newStepPath} from '../docket/docket.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsEver, isUndecidedCase, isAwaitingScreening, deriveProceedingsState} from '../docket/standing.ts'
+import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsEver} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {governorSuperiorTitle, formatDisciplinaryAuthority, findGovernorSubstitute} from './commander.ts'
-import {findJointInquiryAuthority, findDisciplinaryAuthority, findReportingAuthority} from './power.ts'
+import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from './commander.ts'
+import {findDisciplinaryAuthority, findJointInquiryAuthority, findReportingAuthority} from './power.ts'
 
 function buildAuthorityRow(opened: AuthorisedDossier, who: AccusedTable, t: Translate) {
   const {holder, missing, clause, subcommittee} = findDisciplinaryAuthority(who)

@@ -5,7 +5,10 @@ import {governorPower} from '#modules/personnel'
 import type {Subcommittee, SupervisoryBody} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 
-export type AccusedPositionRank = Pick<AccusedTable, 'personnelType' | 'positionType' | 'positionLevel' | 'administration'>
+export type AccusedPositionRank = Pick<
+  AccusedTable,
+  'personnelType' | 'positionType' | 'positionLevel' | 'administration'
+>
 type AccusedAffiliation = AccusedPositionRank & Pick<AccusedTable, 'ministry' | 'department' | 'agencyId'>
 
 export const civilServant = 'ข้าราชการ'
@@ -14,7 +17,13 @@ export const civilServant = 'ข้าราชการ'
  * The holder of disciplinary authority. `other-governor` is the governor of another province, in which the accused
  * serves. `outside-act` means that the accused's staff category has its own disciplinary rules.
  */
-type AuthorityHolder = 'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
+type AuthorityHolder =
+  | 'governor'
+  | 'other-governor'
+  | 'director-general'
+  | 'permanent-secretary'
+  | 'minister'
+  | 'outside-act'
 
 export type DisciplinaryAuthority = {
   /** The holder of the authority. Null until the officer has entered the field named by `missing`. */
@@ -54,13 +63,23 @@ const buildAuthority = (holder: AuthorityHolder, clause: string | null): Discipl
   clause,
   subcommittee: subcommittees[holder],
 })
-const buildUnknownAuthority = (missing: DisciplinaryAuthority['missing']): DisciplinaryAuthority => ({holder: null, missing, clause: null, subcommittee: null})
+const buildUnknownAuthority = (missing: DisciplinaryAuthority['missing']): DisciplinaryAuthority => ({
+  holder: null,
+  missing,
+  clause: null,
+  subcommittee: null,
+})
 
 /**
  * Determines the disciplinary authority over an accused from their position. `administration` is the value in the
  * position register, or `elsewhere` for another province's administration.
  */
-export function findDisciplinaryAuthority({personnelType, positionType, positionLevel: level, administration}: AccusedPositionRank): DisciplinaryAuthority {
+export function findDisciplinaryAuthority({
+  personnelType,
+  positionType,
+  positionLevel: level,
+  administration,
+}: AccusedPositionRank): DisciplinaryAuthority {
   if (personnelType === null) return buildUnknownAuthority('personnelType')
   if (personnelType !== civilServant) return buildAuthority('outside-act', null)
   const higher = seniorPositionAuthorities[`${positionType} ${level}`]
@@ -73,7 +92,8 @@ export function findDisciplinaryAuthority({personnelType, positionType, position
 }
 
 /** Returns true if the accused is known to be outside the governor's disciplinary authority. */
-export const isOutsideGovernorAuthority = (accused: AccusedPositionRank): boolean => ![null, 'governor'].includes(findDisciplinaryAuthority(accused).holder)
+export const isOutsideGovernorAuthority = (accused: AccusedPositionRank): boolean =>
+  ![null, 'governor'].includes(findDisciplinaryAuthority(accused).holder)
 
 export type JointInquiryAuthority = {
   /**
@@ -90,13 +110,17 @@ export type JointInquiryAuthority = {
   clause: string | null
 }
 
-const filterAccusedUnderAct = (accused: readonly AccusedAffiliation[]) => accused.filter((who) => findDisciplinaryAuthority(who).holder !== 'outside-act')
+const filterAccusedUnderAct = (accused: readonly AccusedAffiliation[]) =>
+  accused.filter((who) => findDisciplinaryAuthority(who).holder !== 'outside-act')
 
 /**
  * Returns true if the accused belong to different ministries or departments (`part`), or null if missing data leaves
  * this open.
  */
-function belongToDifferentBodies(accused: readonly AccusedAffiliation[], part: 'ministry' | 'department'): boolean | null {
+function belongToDifferentBodies(
+  accused: readonly AccusedAffiliation[],
+  part: 'ministry' | 'department',
+): boolean | null {
   const names = accused.map((who) => who[part]?.replace(/\s/g, '') || null)
   if (new Set(names.filter(Boolean)).size > 1) return true
   const oneAgency = accused.every(({agencyId}) => agencyId !== null && agencyId === accused[0]?.agencyId)
@@ -104,7 +128,11 @@ function belongToDifferentBodies(accused: readonly AccusedAffiliation[], part: '
 }
 
 /** Determines who appoints the inquiry committee when several officials are jointly accused of one offence. */
-export function findJointInquiryAuthority({accused: everybody}: {accused: readonly AccusedAffiliation[]}): JointInquiryAuthority {
+export function findJointInquiryAuthority({
+  accused: everybody,
+}: {
+  accused: readonly AccusedAffiliation[]
+}): JointInquiryAuthority {
   const accused = filterAccusedUnderAct(everybody)
   const holders = [...new Set(accused.map((who) => findDisciplinaryAuthority(who).holder))]
   const [first = null] = holders

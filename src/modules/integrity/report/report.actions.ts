@@ -4,12 +4,12 @@ import type {Deps, Reader, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
-import {newReceiptCode, currentReceiptDate} from '#services/portal'
+import {currentReceiptDate, newReceiptCode} from '#services/portal'
 import {addComplainant, sealComplainantUploads} from '../complainant/complainant.actions.ts'
 import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
-import {type ComplaintInput, hashComplaint, buildDocketTexts, readComplainantIdentity} from '../complaint/letter.ts'
+import {buildDocketTexts, type ComplaintInput, hashComplaint, readComplainantIdentity} from '../complaint/letter.ts'
 import {mentionsPosition} from '../docket/concern.ts'
 import {createDocket} from '../docket/docket.actions.ts'
 import {docketById} from '../docket/docket.store.ts'
@@ -17,13 +17,17 @@ import {type CaseManagerRole, isFinalDocketState} from '../docket/docket.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {type NewStep, buildStepContext, writeStep} from '../step/step-write.ts'
+import {buildStepContext, type NewStep, writeStep} from '../step/step-write.ts'
 
 /**
  * Creates a docket for a complaint, unless an open docket was created from an identical letter. In both cases the
  * complainant gets their own receipt code.
  */
-export async function submitPublicComplaint(tx: Tx, {keys, clock}: Deps, letter: ComplaintInput): Promise<{code: string}> {
+export async function submitPublicComplaint(
+  tx: Tx,
+  {keys, clock}: Deps,
+  letter: ComplaintInput,
+): Promise<{code: string}> {
   const unitId = await findRootUnitId(tx.db)
   const letterHash = hashComplaint(keys, letter)
   const identity = readComplainantIdentity(letter)

@@ -1,16 +1,16 @@
 // The public routes on which a complainant submits a complaint and, with the receipt code, follows its progress and
 // adds to it. They show only the docket's number, date and broad status, and the messages written for the complainant.
 import type {Deps, Reader, Translate} from '#core'
-import {pluckIds, type Keys} from '#lib'
+import {type Keys, pluckIds} from '#lib'
 import {buildRefusalNotice} from '#services/accounts'
 import {
   buildPortalFollowUpForm,
+  type PortalSender,
   type PortalTracking,
   portalFileFields,
   portalRoutes,
-  type PortalSender,
-  type SubmittedPortalForm,
   prepareSecretSenderFiles,
+  type SubmittedPortalForm,
 } from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Day, redactOtherPeople} from '#thai'
@@ -19,11 +19,11 @@ import {listDocketUpdatesForCentre} from '../centre/centre.ts'
 import {complainantByReceipt, listComplainants} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity} from '../complainant/complainant.ts'
-import {publicComplaintFields, maxComplaintLength, validateAnonymityChoice} from '../complaint/letter.ts'
+import {maxComplaintLength, publicComplaintFields, validateAnonymityChoice} from '../complaint/letter.ts'
 import {loadDossiers} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {hasActiveCaseManager, findMissingReaderWarning} from '../docket/readers.store.ts'
-import {listStepsEver} from '../docket/standing.ts'
+import {findMissingReaderWarning, hasActiveCaseManager} from '../docket/readers.store.ts'
+import {listStepsEver} from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {listMergedDocketIds} from '../screening/joined.store.ts'
 import {addToComplaint, loadDocketMergeChain, submitPublicComplaint} from './report.actions.ts'
@@ -37,7 +37,6 @@ const additionFields = {
   words: field.textarea(maxComplaintLength, {help: 'publicReport.help.what'}),
   named: publicComplaintFields.named,
 }
-
 
 /**
  * Maps about thirty docket statuses to five public ones, because the exact status would reveal what is happening to an
@@ -54,7 +53,13 @@ function getPublicProgress({state, caseOn}: DocketTable) {
  * Lists the notices to a complainant: all those recorded in their own docket since they wrote and, from a docket it was
  * merged into, only results since the merger. Other complainants' names are removed.
  */
-async function listComplainantNotices(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
+async function listComplainantNotices(
+  db: Reader,
+  keys: Keys,
+  sender: ComplainantTable,
+  chain: DocketTable[],
+  t: Translate,
+) {
   const dossiers = await loadDossiers(db, chain)
   const ids = new Set([...pluckIds(chain), ...(await listMergedDocketIds(db, chain.at(-1)?.id ?? ''))])
   const writers = (await Promise.all([...ids].map((id) => listComplainants(db, id)))).flat()
@@ -76,7 +81,8 @@ async function listComplainantNotices(db: Reader, keys: Keys, sender: Complainan
  * centre's public page.
  */
 const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
-  (await readSetting(db, 'centre.open', today)) === 'on' && (await listDocketUpdatesForCentre({db}, [docketId]))[0]?.isSent === true
+  (await readSetting(db, 'centre.open', today)) === 'on' &&
+  (await listDocketUpdatesForCentre({db}, [docketId]))[0]?.isSent === true
 
 async function progressPage(
   {db, keys}: {db: Reader; keys: Keys},
@@ -108,7 +114,9 @@ async function progressPage(
     isOpen: !isFinalDocketState(now.state),
     // Redisplay the text that the complainant entered, even if the case has ended and it can no longer be added.
     words:
-      isFinalDocketState(now.state) && sent.form !== 'words' ? null : buildPortalFollowUpForm('words', additionFields, 'publicReport', sent, t),
+      isFinalDocketState(now.state) && sent.form !== 'words'
+        ? null
+        : buildPortalFollowUpForm('words', additionFields, 'publicReport', sent, t),
     files: buildPortalFollowUpForm('files', portalFileFields(megabytes, true), 'publicReport', sent, t),
   }
 }

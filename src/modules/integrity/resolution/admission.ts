@@ -3,12 +3,12 @@
 
 import type {Reader} from '#core'
 import {notFound} from '#lib'
-import {type OfferedMatter, listOfferedMatters, listMatterRecipients} from '#modules/committee'
+import {listMatterRecipients, listOfferedMatters, type OfferedMatter} from '#modules/committee'
 import type {Day} from '#thai'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
-import {type PeopleFormContext, definePeopleForm} from '../docket/people/people.ts'
+import {definePeopleForm, type PeopleFormContext} from '../docket/people/people.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
 import * as ask from '../step/ask.ts'
 import {writeStep} from '../step/step-write.ts'
@@ -22,11 +22,17 @@ import {getSubcommitteeAnswer} from './resolution.ts'
 export async function findUnconfirmedAccounts(db: Reader, dossier: Dossier, accountIds: string[]) {
   const [sent] = filterStepsByKind(dossier, 'sent-to-committee')
   const admitted = filterStepsByKind(dossier, 'note').map(({details}) => details.admits)
-  return sent ? (await listAccountOwnerChanges(db, accountIds, sent.recordedAt)).filter(({id}) => !admitted.includes(id)) : []
+  return sent
+    ? (await listAccountOwnerChanges(db, accountIds, sent.recordedAt)).filter(({id}) => !admitted.includes(id))
+    : []
 }
 
 /** Lists the unconfirmed accounts of the members and secretaries who have yet to decide a matter. */
-export async function listMembersAwaitingConfirmation(of: {db: Reader; today: Day}, dossier: Dossier, matter: OfferedMatter) {
+export async function listMembersAwaitingConfirmation(
+  of: {db: Reader; today: Day},
+  dossier: Dossier,
+  matter: OfferedMatter,
+) {
   const people = getSubcommitteeAnswer(matter) ? [] : await listMatterRecipients(of, matter)
   const ids = people.flatMap((person) => (isBarredFromDocket(dossier, person) ? [] : (person.accountId ?? [])))
   return findUnconfirmedAccounts(of.db, dossier, ids)

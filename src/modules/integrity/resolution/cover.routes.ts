@@ -2,18 +2,25 @@
 // folder can read it, so it contains none of the complainant's text, not even the complaint's title.
 
 import {type Deps, recordReadAccess} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, linesToBlocks, toDocumentView} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  linesToBlocks,
+  numericCell,
+  toDocumentView,
+} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesOfRecord, filesOfRecords} from '#services/files'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import type {Ctx, Routes} from '#web'
 import {dockets, listDocketStepRows} from '../docket/docket.store.ts'
-import {docketPath, docketSubject, docketStepSubject} from '../docket/docket.ts'
+import {docketPath, docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {docketCoverPath} from './cover.ts'
 
@@ -30,11 +37,18 @@ function buildIntakeBlocks({docket, accused}: Dossier, files: number): DocumentB
     สิ่งที่แนบมา: files > 0 ? `${files} ไฟล์` : null,
     สถานะ: thai(`docket.state.${docket.state}`),
   })
-  const people = accused.length > 0 ? [headingBlock(thai('docket.accused')), ...linesToBlocks(accused.map(formatNameWithPost).join('\n'))] : []
+  const people =
+    accused.length > 0
+      ? [headingBlock(thai('docket.accused')), ...linesToBlocks(accused.map(formatNameWithPost).join('\n'))]
+      : []
   return [entry, ...people]
 }
 
-function buildStepIndex(dossier: Dossier, rows: readonly DocketStepTable[], files: readonly {subjectId: string}[]): DocumentBlock[] {
+function buildStepIndex(
+  dossier: Dossier,
+  rows: readonly DocketStepTable[],
+  files: readonly {subjectId: string}[],
+): DocumentBlock[] {
   if (rows.length === 0) return []
   const toRow = ({id, kind, accusedId, state, onDay, letter, paper}: DocketStepTable, at: number) => {
     const {length} = files.filter(({subjectId}) => subjectId === id)

@@ -1,7 +1,7 @@
 import type {Deps, Listener} from '#core'
-import {docketSubject, docketStepSubject} from '../docket/docket.ts'
-import {syncResolutions} from './in-step.ts'
+import {docketStepSubject, docketSubject} from '../docket/docket.ts'
 import {findAffectedDocketIds} from './resolution.store.ts'
+import {syncResolutions} from './resolution-sync.ts'
 
 /**
  * Matches the event types that need no synchronisation: reading and signing in change nothing, a new docket has no

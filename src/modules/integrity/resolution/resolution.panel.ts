@@ -2,7 +2,12 @@
 // the link to the accused's case bundle.
 
 import {can, type Reader} from '#core'
-import {findItemOfPendingMeeting, type OfferedMatter, listOfferedMatters, listMatterRecipients} from '#modules/committee'
+import {
+  findItemOfPendingMeeting,
+  listMatterRecipients,
+  listOfferedMatters,
+  type OfferedMatter,
+} from '#modules/committee'
 import type {Day} from '#thai'
 import type {PanelLoader} from '#web'
 import {loadDossier} from '../docket/docket.store.ts'
@@ -11,10 +16,10 @@ import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
 import {peopleFormPath} from '../docket/people/people.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsEver} from '../docket/standing.ts'
-import {listMembersAwaitingConfirmation, memberAccountConfirmationForm, findUnconfirmedAccounts} from './admission.ts'
+import {listStepsEver} from '../docket/state.ts'
+import {findUnconfirmedAccounts, listMembersAwaitingConfirmation, memberAccountConfirmationForm} from './admission.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
-import {getSubcommitteeAnswer, findCommitteeAnswerStep, caseBundlePath} from './resolution.ts'
+import {caseBundlePath, findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
 
 /** Returns true if the proposed agenda item is waiting, but no secretary is allowed to see it. */
 export const isOfferWithoutSecretary = async (of: {db: Reader; today: Day}, dossier: Dossier, matter: OfferedMatter) =>
@@ -41,7 +46,11 @@ export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock
     const whose = {...opened, who}
     const isRead = listStepsEver(whose, 'resolved').some(({details}) => details.resolutionId === item?.resolutionId)
     const unattended = await isOfferWithoutSecretary({db, today: clock.today()}, opened, matter)
-    const warning = unattended ? 'unattended' : isRead && findCommitteeAnswerStep(whose, step)?.details.late ? 'correctedLate' : null
+    const warning = unattended
+      ? 'unattended'
+      : isRead && findCommitteeAnswerStep(whose, step)?.details.late
+        ? 'correctedLate'
+        : null
     const waiting = await listMembersAwaitingConfirmation({db, today: clock.today()}, opened, matter)
     rows.push({
       name: who.name,

@@ -1,23 +1,28 @@
 // Routes that put a disciplinary case on the sub-commission's agenda and show its case bundle to the members.
 import {type Deps, type Reader, recordReadAccess} from '#core'
-import {conflict, pluckIds, notFound, orNotFound, readJson} from '#lib'
-import {findItemOfPendingMeeting, listOfferedMatters, listScheduledMeetings, placeOfferWithoutSecretary} from '#modules/committee'
+import {conflict, notFound, orNotFound, pluckIds, readJson} from '#lib'
+import {
+  findItemOfPendingMeeting,
+  listOfferedMatters,
+  listScheduledMeetings,
+  placeOfferWithoutSecretary,
+} from '#modules/committee'
 import {showIssuedDocument} from '#services/documents'
 import {fileById, listFileViewsByRecord, sendFile} from '#services/files'
 import type {Day} from '#thai'
 import {type Ctx, field, pageHead, type Routes, show, translatorFor} from '#web'
-import {dockets, loadDossier, listDocketStepRows} from '../docket/docket.store.ts'
+import {dockets, listDocketStepRows, loadDossier} from '../docket/docket.store.ts'
 import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {loadBarReasons} from '../docket/guard.ts'
 import {lockDocketForAction, requireDocket} from '../docket/lock.ts'
-import {translateStepSummary, stepTemplate, formatNameWithPost} from '../step/paper.ts'
+import {formatNameWithPost, stepTemplate, translateStepSummary} from '../step/paper.ts'
 import {findUnconfirmedAccounts} from './admission.ts'
 import {docketCoverRoutes} from './cover.routes.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
 import {isOfferWithoutSecretary} from './resolution.panel.ts'
-import {listCaseBundleSteps, caseBundlePath} from './resolution.ts'
+import {caseBundlePath, listCaseBundleSteps} from './resolution.ts'
 
 export function caseResolutionRoutes(router: Routes, deps: Deps): void {
   const base = caseBundlePath(':item')
@@ -79,7 +84,6 @@ async function requireUnattendedOffer(now: {db: Reader; today: Day}, dossier: Do
   return matter.offer
 }
 
-
 /**
  * Loads the case bundle of one accused for a user who decides on its agenda item. The access applies to that meeting
  * only.
@@ -113,7 +117,10 @@ async function showCaseBundle(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const path = caseBundlePath(item.id)
   const ids = pluckIds(steps)
-  const [rows, files] = await Promise.all([listDocketStepRows(deps.db, docket.id), listFileViewsByRecord(deps, docketStepSubject, ids, t)])
+  const [rows, files] = await Promise.all([
+    listDocketStepRows(deps.db, docket.id),
+    listFileViewsByRecord(deps, docketStepSubject, ids, t),
+  ])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
   show(ctx, deps, 'integrity/resolution/file', {

@@ -1,5 +1,5 @@
 import {type Actor, cachedQuery, type Reader, type RecordedEvent} from '#core'
-import {docketSubject, docketStepSubject} from '../docket/docket.ts'
+import {docketStepSubject, docketSubject} from '../docket/docket.ts'
 
 const selectDocketOffers = (db: Reader) =>
   db

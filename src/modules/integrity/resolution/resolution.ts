@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {formatResolutionText, type OfferedMatter} from '#modules/committee'
 import type {DocketStepDetails} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
+import {findLastStep, listStepsEver, type ProceedingsView} from '../docket/state.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
@@ -15,7 +15,10 @@ export const goesOnAgenda = ({details}: Pick<DocketStep<'sent-to-committee'>, 'd
   details.to === 'province' && !details.decidedOutside
 
 /** Finds the sub-commission's latest answer to the referral made in the step `sent`. */
-export const findCommitteeAnswerStep = (whose: ProceedingsView, sent: DocketStep): DocketStep<'committee-answered'> | undefined =>
+export const findCommitteeAnswerStep = (
+  whose: ProceedingsView,
+  sent: DocketStep,
+): DocketStep<'committee-answered'> | undefined =>
   listStepsEver(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
 
 /**

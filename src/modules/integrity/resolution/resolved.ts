@@ -2,15 +2,15 @@
 // resolution's text decides the penalty; the officer's entry counts only where the text leaves a choice.
 
 import type {Problem} from '#lib'
-import {noPenalty, type Penalty, penalties, parsePenalties} from '#modules/committee'
+import {noPenalty, type Penalty, parsePenalties, penalties} from '#modules/committee'
 import {arabicDigits} from '#thai'
 import type {DocketStepDetails, InquiryOpinion} from '../docket/details.ts'
-import {findLastStep, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
-import {isSeriousPenalty} from '../penalty/course.ts'
+import {deriveProceedingsState, findLastStep, type ProceedingsView} from '../docket/state.ts'
+import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {listDecisionCitations} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, nextStepIf, defineStepKind} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, nextStepIf} from '../step/step.ts'
 import {findCarriedResolution, goesOnAgenda} from './resolution.ts'
 
 /**
@@ -30,7 +30,10 @@ export const resolutionRecordedStep = defineStepKind({
   by: 'edit',
   when(now) {
     const sent = findLastStep(now, 'sent-to-committee')
-    return nextStepIf(deriveProceedingsState(now) === 'before-committee' && (!sent || !goesOnAgenda(sent) || findCarriedResolution(now)))
+    return nextStepIf(
+      deriveProceedingsState(now) === 'before-committee' &&
+        (!sent || !goesOnAgenda(sent) || findCarriedResolution(now)),
+    )
   },
   letter: 'required',
   words: 'optional',
@@ -56,8 +59,13 @@ export const resolutionRecordedStep = defineStepKind({
     const isClear = open.length === 1 && choices.length === 1
     return {
       ...(answered && {answered: {...answered, say: () => null}}),
-      guilt: ask.singleChoice(ask.translatedChoices('verdict.guilt', guilts), {first: guilts.length === 1 ? guilts : []}),
-      penalty: ask.optionalSingleChoice(choices, isClear ? {kind: 'radios', optional: false, first: open[0] ?? ''} : {}),
+      guilt: ask.singleChoice(ask.translatedChoices('verdict.guilt', guilts), {
+        first: guilts.length === 1 ? guilts : [],
+      }),
+      penalty: ask.optionalSingleChoice(
+        choices,
+        isClear ? {kind: 'radios', optional: false, first: open[0] ?? ''} : {},
+      ),
     }
   },
   details(at, {guilt, penalty: chosen}, refuse) {
@@ -85,7 +93,6 @@ export const committeeAnsweredStep = defineStepKind({
   },
 })
 
-
 /**
  * Lists the penalties that the resolution's text allows, with null for no penalty. All are allowed if the text names
  * none, or if another อ.ก.พ. sent its resolution by letter.
@@ -103,7 +110,9 @@ export function findResolvedPenalty(whose: ProceedingsView): Penalty | null {
   const recorded = findLastStep(whose, 'resolved')?.details
   if (!recorded || recorded.guilt === 'none') return null
   const [only, ...others] = listResolvedPenalties(whose)
-  return only && others.length === 0 && isSeriousPenalty(only) === (recorded.guilt === 'serious') ? only : recorded.penalty
+  return only && others.length === 0 && isSeriousPenalty(only) === (recorded.guilt === 'serious')
+    ? only
+    : recorded.penalty
 }
 
 export const validateRecordedResolution = (whose: ProceedingsView): Problem[] =>
@@ -125,7 +134,10 @@ export function parseHighestCutRate(text: string): {cutPercent: number; cutMonth
  * Validates a penalty's rate against the resolution. Only a higher rate is rejected, because the text may also quote a
  * proposal that the sub-commission lowered.
  */
-export function validateRateAgainstResolution(whose: ProceedingsView, details: DocketStepDetails['penalty-ordered']): Problem[] {
+export function validateRateAgainstResolution(
+  whose: ProceedingsView,
+  details: DocketStepDetails['penalty-ordered'],
+): Problem[] {
   const resolved = parseHighestCutRate(findCarriedResolution(whose)?.words ?? '')
   return (['cutPercent', 'cutMonths'] as const)
     .filter((field) => resolved[field] > 0 && (details[field] ?? 0) > resolved[field])

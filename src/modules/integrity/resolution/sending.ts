@@ -4,14 +4,29 @@
 import {committeeOfProvince, listOfferedMatters, offerSecretMatter, withdrawOfferedMatter} from '#modules/committee'
 import {linesToBlocks} from '#services/approvals'
 import {civilServiceAct} from '../acts.ts'
-import {awaitsGovernorDecision, type ProceedingsBasis, determineProceedingsBasis, isClearedWithoutCharge, needsSubcommissionResolution, findInquiryOpinion} from '../branch/basis.ts'
+import {
+  awaitsGovernorDecision,
+  determineProceedingsBasis,
+  findInquiryOpinion,
+  isClearedWithoutCharge,
+  needsSubcommissionResolution,
+  type ProceedingsBasis,
+} from '../branch/basis.ts'
 import type {Subcommittee} from '../docket/details.ts'
 import {docketStepSubject} from '../docket/docket.ts'
-import {findLastStep} from '../docket/standing.ts'
+import {findLastStep} from '../docket/state.ts'
 import {findDisciplinaryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {categoryName, buildStepFactsBlock, formatDocketDocumentDate, buildAccusationQuestion, describeAccusation, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {
+  buildAccusationQuestion,
+  buildStepFactsBlock,
+  categoryName,
+  describeAccusation,
+  formatDocketDocumentDate,
+  formatNameWithPost,
+  thai,
+} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
 
@@ -20,7 +35,8 @@ const subcommittees = ['province', 'department', 'ministry'] as const
 /** Returns the sub-commission responsible for the accused, or null if the accused's position does not determine it. */
 const findResponsibleSubcommittee = ({who}: DocketSnapshot) => who && findDisciplinaryAuthority(who).subcommittee
 
-const findProvincialSubcommittee = ({db, docket}: DocketStepContext) => committeeOfProvince(db, docket.unitId, subcommitteeKind)
+const findProvincialSubcommittee = ({db, docket}: DocketStepContext) =>
+  committeeOfProvince(db, docket.unitId, subcommitteeKind)
 
 const reasons: Record<ProceedingsBasis, string> = {
   inquiry: 'คณะกรรมการสอบสวนได้สอบสวนเสร็จและเสนอรายงานการสอบสวนแล้ว',
@@ -66,13 +82,17 @@ export const sentToCommitteeStep = defineStepKind({
   when(now) {
     if (now.docket.kind !== 'complaint' || !awaitsGovernorDecision(now) || isClearedWithoutCharge(now)) return false
     // The governor may consider the offence serious even if the inquiry committee does not.
-    return needsSubcommissionResolution(now) ? 'next' : possibleStepIf(findLastStep(now, 'inquiry-ordered')?.details.serious)
+    return needsSubcommissionResolution(now)
+      ? 'next'
+      : possibleStepIf(findLastStep(now, 'inquiry-ordered')?.details.serious)
   },
   letter: 'optional',
   words: 'required',
   own: ['words'],
   asks: (at) => ({
-    to: ask.singleChoice(ask.translatedChoices('verdict.by', subcommittees), {first: findResponsibleSubcommittee(at) ?? ''}),
+    to: ask.singleChoice(ask.translatedChoices('verdict.by', subcommittees), {
+      first: findResponsibleSubcommittee(at) ?? '',
+    }),
     matter: buildAccusationQuestion(at),
     ...(at.fromPaper && {decidedOutside: ask.flag()}),
   }),

@@ -2,14 +2,19 @@
 // several times in one case.
 import type {Facts} from '#core/rules'
 import type {Day} from '#thai'
-import {determineProceedingsBasis, findAntiCorruptionFinding, isSeriousOffence, findAccusedLeavingDate} from '../branch/basis.ts'
+import {
+  determineProceedingsBasis,
+  findAccusedLeavingDate,
+  findAntiCorruptionFinding,
+  isSeriousOffence,
+} from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
-import {listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
-import {findCurrentInquiry, listMemberObjections, filterStepsByKind} from '../inquiry/members.ts'
-import {findCaseDecision, findPenaltyInForce} from '../penalty/course.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {findLastStep, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
+import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
 import {buildDisciplinaryCaseFacts, buildObjectionFacts, findSeriousInquiryOrder} from './case-facts.ts'
-import {listStepsAfter, buildAppealFacts, getStepDate, buildPenaltyFacts} from './facts.ts'
+import {buildAppealFacts, buildPenaltyFacts, getStepDate, listStepsAfter} from './facts.ts'
 
 export type CaseDuty = {
   /**
@@ -24,7 +29,10 @@ export type CaseDuty = {
   facts?(whose: ProceedingsView, start: DocketStep | undefined, today: Day): Facts
 }
 
-export type CaseDuties = {facts(dossier: Dossier, whose: ProceedingsView, today: Day): Facts; rules: Record<string, CaseDuty>}
+export type CaseDuties = {
+  facts(dossier: Dossier, whose: ProceedingsView, today: Day): Facts
+  rules: Record<string, CaseDuty>
+}
 
 /**
  * Every kind of step that can end an occurrence of a duty, by removing a step from the result of a `startedBy`
@@ -52,7 +60,8 @@ export const dutyEndingStepKinds: ReadonlySet<DocketStepName> = new Set<DocketSt
   'suspension-reviewed',
 ])
 
-const ownInquiry = (whose: ProceedingsView) => (determineProceedingsBasis(whose) === 'inquiry' ? findCurrentInquiry(whose) : undefined)
+const ownInquiry = (whose: ProceedingsView) =>
+  determineProceedingsBasis(whose) === 'inquiry' ? findCurrentInquiry(whose) : undefined
 const inquiryOrder = (whose: ProceedingsView) => ownInquiry(whose)?.order
 
 function inquiryReport(whose: ProceedingsView) {
@@ -68,7 +77,9 @@ function minorCaseStart(whose: ProceedingsView) {
   const inquiry = ownInquiry(whose)
   if (findAntiCorruptionFinding(whose) || (inquiry?.order.details.serious ?? isSeriousOffence(whose))) return undefined
   const [informed] = filterStepsByKind(inquiry, 'chair-informed')
-  return informed ?? (findLastStep(whose, 'chair-informed') ? undefined : findLastStep(whose, 'grounds-decided', 'anew'))
+  return (
+    informed ?? (findLastStep(whose, 'chair-informed') ? undefined : findLastStep(whose, 'grounds-decided', 'anew'))
+  )
 }
 
 function suspensionToEnd(whose: ProceedingsView) {
@@ -81,10 +92,12 @@ function suspensionToEnd(whose: ProceedingsView) {
  * Returns the step that records the accused leaving the service. Returns undefined after a finding of ป.ป.ช. or ป.ป.ท.,
  * to which the time limits after leaving do not apply.
  */
-const departure = (whose: ProceedingsView) => (findAntiCorruptionFinding(whose) ? undefined : listStepsEver(whose, 'accused-left').at(-1))
+const departure = (whose: ProceedingsView) =>
+  findAntiCorruptionFinding(whose) ? undefined : listStepsEver(whose, 'accused-left').at(-1)
 
 function departureBeforeInquiry(whose: ProceedingsView) {
-  const needsNoInquiry = findLastStep(whose, 'anew', 'manifest') || (findCaseDecision(whose) && !findSeriousInquiryOrder(whose))
+  const needsNoInquiry =
+    findLastStep(whose, 'anew', 'manifest') || (findCaseDecision(whose) && !findSeriousInquiryOrder(whose))
   return needsNoInquiry ? undefined : departure(whose)
 }
 
@@ -120,7 +133,8 @@ export const caseDuties: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', 
       'civil-service/minor-case-time': {startedBy: minorCaseStart},
       'civil-service/objection-decided': {
         startedBy: (whose) => listStepsAfter(whose, inquiryOrder(whose), 'objection'),
-        facts: (whose, start, today) => buildObjectionFacts(listMemberObjections(whose, today).find(({step}) => step === start)),
+        facts: (whose, start, today) =>
+          buildObjectionFacts(listMemberObjections(whose, today).find(({step}) => step === start)),
       },
       'civil-service/proceedings-anew': {
         startedBy: (whose) =>

@@ -1,12 +1,18 @@
 // Builds the facts that compliance rules check about the current disciplinary proceedings against one accused.
 import type {Day} from '#thai'
-import {awaitsFindingReview, determineProceedingsBasis, isCorruptionCase, isSeriousOffence, findAccusedLeavingDate} from '../branch/basis.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
-import {listCurrentSteps, listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
-import {findCurrentInquiry, type MemberObjection, listMemberObjections, filterStepsByKind} from '../inquiry/members.ts'
-import {findCaseDecision, endsSuspension, suspensionEndingKinds} from '../penalty/course.ts'
+import {
+  awaitsFindingReview,
+  determineProceedingsBasis,
+  findAccusedLeavingDate,
+  isCorruptionCase,
+  isSeriousOffence,
+} from '../branch/basis.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {findLastStep, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import {filterStepsByKind, findCurrentInquiry, listMemberObjections, type MemberObjection} from '../inquiry/members.ts'
+import {endsSuspension, findCaseDecision, suspensionEndingKinds} from '../penalty/case-status.ts'
 import {findReportingAuthority} from '../power/power.ts'
-import {listStepsAfter, getStepDate} from './facts.ts'
+import {getStepDate, listStepsAfter} from './facts.ts'
 
 export type CaseFacts = ReturnType<typeof buildDisciplinaryCaseFacts>
 
@@ -18,7 +24,9 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
   const grounds = findLastStep(whose, 'grounds-decided', 'anew') ?? findLastStep(whose, 'manifest')
   const finding = findLastStep(whose, 'finding-received')
   const review = findLastStep(whose, 'review-answered')
-  const quashed = listStepsEver(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
+  const quashed = listStepsEver(whose, 'appeal-decided').findLast(
+    ({details}) => details.outcome === 'quashed-procedure',
+  )
   return {
     // The inquiry order sets the gravity, so the time limits stay the same whatever the inquiry finds. An official who
     // has left the service can be punished only for a serious offence.
@@ -43,7 +51,9 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
 
 /** The order that opened the serious inquiry. An order that replaces the committee opens no new inquiry. */
 export const findSeriousInquiryOrder = (whose: ProceedingsView): DocketStep | undefined =>
-  determineProceedingsBasis(whose) === 'inquiry' ? listCurrentSteps(whose, 'inquiry-ordered').find(({details}) => details.serious) : undefined
+  determineProceedingsBasis(whose) === 'inquiry'
+    ? listCurrentSteps(whose, 'inquiry-ordered').find(({details}) => details.serious)
+    : undefined
 
 const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
 
@@ -51,14 +61,22 @@ const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum,
  * Builds the rule facts about an inquiry. Without a report, the decision counts as the inquiry's end; without a
  * recorded first meeting, the end date is used for that meeting.
  */
-function inquiryFacts(whose: ProceedingsView, order: DocketStep<'inquiry-ordered'> | undefined, decision: DocketStep | undefined) {
+function inquiryFacts(
+  whose: ProceedingsView,
+  order: DocketStep<'inquiry-ordered'> | undefined,
+  decision: DocketStep | undefined,
+) {
   const inquiry = order && findCurrentInquiry(whose)
   const draft = filterStepsByKind({steps: whose.proposed}, 'inquiry-ordered').find(({details}) =>
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
   const named = (filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
   // After an order for further inquiry, earlier reports do not count, and the time limit continues to run.
-  const [report] = listStepsAfter(whose, listStepsAfter(whose, order, 'inquiry-resumed').at(-1) ?? order, 'inquiry-reported')
+  const [report] = listStepsAfter(
+    whose,
+    listStepsAfter(whose, order, 'inquiry-resumed').at(-1) ?? order,
+    'inquiry-reported',
+  )
   const finished = report ?? (order && decision)
   const [meeting] = filterStepsByKind(inquiry, 'meeting')
   const extensions = filterStepsByKind(inquiry, 'extended').filter(({details}) => details.of === 'inquiry')

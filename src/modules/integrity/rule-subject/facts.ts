@@ -3,17 +3,20 @@
 import type {Day} from '#thai'
 import {determineProceedingsBasis, findAccusedLeavingDate} from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
-import {listCurrentSteps, listStepsEver, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {deriveProceedingsState, listCurrentSteps, listStepsEver, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
-import {findCaseDecision, findPenaltyInForce} from '../penalty/course.ts'
+import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
 
 export const getStepDate = (step: {onDay: Day} | undefined): Day | null => step?.onDay ?? null
 
 /** Lists the steps of the given kinds that were taken after `step`. The list is empty if `step` is undefined. */
-export const listStepsAfter = <K extends DocketStepName>(whose: ProceedingsView, step: DocketStep | undefined, ...kinds: K[]): DocketStep<K>[] =>
-  step ? listStepsEver(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : []
+export const listStepsAfter = <K extends DocketStepName>(
+  whose: ProceedingsView,
+  step: DocketStep | undefined,
+  ...kinds: K[]
+): DocketStep<K>[] => (step ? listStepsEver(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : [])
 
 const filterStepsBefore = <S extends DocketStep>(steps: S[], step: DocketStep | undefined): S[] =>
   steps.filter(({place}) => (place ?? 0) < (step?.place ?? 0))
@@ -47,14 +50,18 @@ export function buildComplaintFacts(dossier: Dossier) {
     receivedOn: atCentre?.centreOn ?? docket.receivedOn,
     anonymous: docket.anonymous === 1,
     reachable: docket.channel === 'web' || (docket.anonymous === 0 && !authorityChannels.includes(docket.channel)),
-    evidenceNamed: Boolean(docket.evidence ?? docket.witnesses) || filterStepsByKind(dossier, 'evidence', 'added').length > 0,
+    evidenceNamed:
+      Boolean(docket.evidence ?? docket.witnesses) || filterStepsByKind(dossier, 'evidence', 'added').length > 0,
     acknowledgedOn: atCentre?.toldOn ?? firstDay(notifications.filter(({details}) => details.what !== 'progress')),
     progressToldOn: firstDay(notifications.filter(({details}) => details.what === 'progress')),
     screening: screened?.details.unsigned === 'suspicion' ? 'suspicion' : (end ?? 'pending'),
     againstOfficialUnderGovernor: end === 'ours',
     routedTo: end ? unitsByScreeningOutcome[end] : null,
     reachedCommanderOn: reached?.details.end === 'ours' ? reached.details.proposedOn : null,
-    investigatedOn: getStepDate(filterStepsByKind(dossier, 'fact-finding-reported')[0]) ?? findGroundsSettledDate(dossier) ?? docket.closedOn,
+    investigatedOn:
+      getStepDate(filterStepsByKind(dossier, 'fact-finding-reported')[0]) ??
+      findGroundsSettledDate(dossier) ??
+      docket.closedOn,
   }
 }
 
@@ -66,7 +73,9 @@ const firstDay = (steps: DocketStep[]): Day | null => steps.map(({onDay}) => onD
  */
 function findGroundsSettledDate(dossier: Dossier): Day | null {
   const days = dossier.accused.map((who) =>
-    getStepDate(listStepsEver({...dossier, who}, 'grounds-decided', 'finding-received', 'manifest', 'accused-died', 'sent-on')[0]),
+    getStepDate(
+      listStepsEver({...dossier, who}, 'grounds-decided', 'finding-received', 'manifest', 'accused-died', 'sent-on')[0],
+    ),
   )
   return days.includes(null) ? null : (days.sort().at(-1) ?? null)
 }

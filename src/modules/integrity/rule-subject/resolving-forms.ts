@@ -1,7 +1,7 @@
 // Finds the form that resolves a compliance result about a docket or one accused. The docket's deadlines identify the
 // step concerned.
 import type {Caller} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findRequestForm} from '#services/approvals'
 import {type DocketDeadline, type DocketDeadlineName, getDeadlineKind} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
@@ -9,9 +9,9 @@ import {canWithdrawDocketStep} from '../correction/correction.ts'
 import {type DocketPermissions, findReadableDocket} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {loadDossier} from '../docket/docket.store.ts'
-import {complaintsPath, docketPath, newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
+import {appendQueryParam, complaintsPath, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsEver, findLastStep, listApplicableSteps} from '../docket/standing.ts'
+import {findLastStep, listApplicableSteps, listStepsEver} from '../docket/state.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
 import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
@@ -37,7 +37,10 @@ const loadDocket = (id: string, context: ResolvingFormContext) =>
     const {deps, caller} = context
     const known = await findReadableDocket(deps.db, caller.ability, id)
     if (!known) return undefined
-    const [dossier, law] = await Promise.all([loadDossier(deps.db, known.docket), loadDisciplineLaw({deps, db: deps.db})])
+    const [dossier, law] = await Promise.all([
+      loadDossier(deps.db, known.docket),
+      loadDisciplineLaw({deps, db: deps.db}),
+    ])
     return {...dossier, allowed: known.allowed, law, who: null, today: deps.clock.today()}
   })
 
@@ -48,7 +51,11 @@ const loadAccused = (id: string, context: ResolvingFormContext) =>
     return now && {...now, who: now.accused.find((who) => who.id === id) ?? null}
   })
 
-const buildResolvingForm = ({allowed, docket}: Case, href: string, action?: keyof DocketPermissions | null): ResolvingForm => ({
+const buildResolvingForm = (
+  {allowed, docket}: Case,
+  href: string,
+  action?: keyof DocketPermissions | null,
+): ResolvingForm => ({
   href,
   isAllowed: allowed[action ?? 'edit'],
   ...(docket.desk && {role: docket.desk}),
@@ -59,7 +66,9 @@ const buildResolvingForm = ({allowed, docket}: Case, href: string, action?: keyo
  * corrected.
  */
 const findCorrectionForm = (now: Case, step: DocketStep | undefined): ResolvingForm =>
-  step && canWithdrawDocketStep(step) ? buildResolvingForm(now, `${docketStepPath(now.docket.id, step.id)}/correction`, findDocketStepKind(step.kind)?.by) : null
+  step && canWithdrawDocketStep(step)
+    ? buildResolvingForm(now, `${docketStepPath(now.docket.id, step.id)}/correction`, findDocketStepKind(step.kind)?.by)
+    : null
 
 /**
  * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
@@ -111,7 +120,11 @@ const preparingSteps: DocketStepName[] = [
   'sent-on',
 ]
 
-async function nextForm(now: Case, clock: DocketDeadline | undefined, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function nextForm(
+  now: Case,
+  clock: DocketDeadline | undefined,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const names = clock ? getDeadlineKind(clock.name).steps : []
   // An optional discharge would abandon the case, so it is not suggested as the remedy.
   const optional = names.filter((name) => name !== 'discharged')

@@ -1,4 +1,4 @@
-import {type Ability, type RecordBatch, type Reader, readBatch} from '#core'
+import {type Ability, type Reader, type RecordBatch, readBatch} from '#core'
 import type {Day} from '#thai'
 import {selectAccessibleDockets} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
@@ -30,7 +30,8 @@ export function loadAccusedForRuleCheck(db: Reader, which: RecordBatch) {
 const stepsAfter = (db: Reader, after: Day) =>
   db.selectFrom('docketStep').select('onDay as day').where('onDay', '>', after)
 
-export const listStepDatesByDocket = (db: Reader, after: Day) => stepsAfter(db, after).select('docketId as id').execute()
+export const listStepDatesByDocket = (db: Reader, after: Day) =>
+  stepsAfter(db, after).select('docketId as id').execute()
 
 export const listStepDatesByAccused = (db: Reader, after: Day) =>
   stepsAfter(db, after).innerJoin('accused', 'accused.docketId', 'docketStep.docketId').select('accused.id').execute()

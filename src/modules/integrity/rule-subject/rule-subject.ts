@@ -4,10 +4,10 @@
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
-import {selectAccessibleDockets, canAccessSomeDocket} from '../docket/access.store.ts'
+import {canAccessSomeDocket, selectAccessibleDockets} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {docketFactReaders} from './records.ts'
-import {selectAccusedIds, listStepDatesByAccused, listStepDatesByDocket} from './rule-subject.store.ts'
+import {listStepDatesByAccused, listStepDatesByDocket, selectAccusedIds} from './rule-subject.store.ts'
 import {docketSubjectDefinitions} from './subjects.ts'
 
 const accusedSubject = 'Accused'
@@ -22,7 +22,9 @@ export const accusedRecordKinds: Record<string, RecordKind> = {
     href: accusedPath,
     readable: (db, ability) =>
       canAccessSomeDocket(ability)
-        ? selectAccessibleDockets(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
+        ? selectAccessibleDockets(db, ability)
+            .innerJoin('accused', 'accused.docketId', 'docket.id')
+            .select('accused.id')
         : null,
     async names(db, ids) {
       const rows = await db.selectFrom('accused').select(['id', 'name']).where('id', 'in', ids).execute()

@@ -1,13 +1,21 @@
 // Declares the facts that compliance rules can check about complaints, disciplinary cases, penalties, appeals and
 // grievances.
-import {type Fact, percentRoundedDown, type Subject, type RuleTerm} from '#core/rules'
+import {type Fact, percentRoundedDown, type RuleTerm, type Subject} from '#core/rules'
 import {penalties} from '#modules/committee'
 import {addDays, type Day} from '#thai'
 
 const dateFact = (th: string, en: string): Fact => ({type: 'date', label: {th, en}})
 const bahtFact = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
-const flagFact = (th: string, en: string, more: {absent?: boolean} = {}): Fact => ({type: 'flag', label: {th, en}, ...more})
-const countFact = (th: string, en: string, more: {absent?: number} = {}): Fact => ({type: 'int', label: {th, en}, ...more})
+const flagFact = (th: string, en: string, more: {absent?: boolean} = {}): Fact => ({
+  type: 'flag',
+  label: {th, en},
+  ...more,
+})
+const countFact = (th: string, en: string, more: {absent?: number} = {}): Fact => ({
+  type: 'int',
+  label: {th, en},
+  ...more,
+})
 
 /** Declares a text fact with a fixed set of values. Their labels are the messages under `deadline.fact.<name>`. */
 function enumFact(name: string, values: string[], th: string, en: string, more: {absent: string} | {none: true}): Fact {
@@ -55,9 +63,15 @@ const complaint: Subject = {
       'กล่าวหาข้าราชการในอำนาจผู้ว่าราชการจังหวัด',
       'it is against an official under the governor',
     ),
-    routedTo: enumFact('routedTo', ['human-resources', 'damrongtham', 'other'], 'หน่วยงานที่รับเรื่องไว้', 'unit that has it', {
-      none: true,
-    }),
+    routedTo: enumFact(
+      'routedTo',
+      ['human-resources', 'damrongtham', 'other'],
+      'หน่วยงานที่รับเรื่องไว้',
+      'unit that has it',
+      {
+        none: true,
+      },
+    ),
     reachedCommanderOn: dateFact('วันที่เรื่องถึงผู้บังคับบัญชา', 'day it reached the commander'),
     investigatedOn: dateFact('วันที่สืบสวนเสร็จ', 'day the fact-finding was finished'),
   },
@@ -76,7 +90,10 @@ const disciplinaryCase: Subject = {
     inquiryOrderedOn: dateFact('วันที่สั่งสอบสวน', 'day the inquiry was ordered'),
     inquiryAppointedOn: dateFact('วันที่ประธานรับคำสั่งและเอกสาร', 'day the chair had the order and the papers'),
     inquiryMembers: countFact('จำนวนกรรมการสอบสวน', 'number of members'),
-    qualifiedMembers: countFact('จำนวนกรรมการที่มีคุณสมบัติด้านกฎหมายหรือวินัย', 'number of members qualified in law or discipline'),
+    qualifiedMembers: countFact(
+      'จำนวนกรรมการที่มีคุณสมบัติด้านกฎหมายหรือวินัย',
+      'number of members qualified in law or discipline',
+    ),
     chairBelowAccused: flagFact('ประธานมีตำแหน่งต่ำกว่าผู้ถูกกล่าวหา', "the chair's post is below that of the accused"),
     objectionReceivedOn: dateFact('วันที่รับคำคัดค้าน', 'day the objection was received'),
     objectionDecidedOn: dateFact('วันที่สั่งคำคัดค้าน', 'day the objection was decided'),

@@ -4,14 +4,20 @@
 import {linesToBlocks} from '#services/approvals'
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
-import {hasAccusedTransferred, isCommitteeAtWork, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
-import {findSuspensionInForce} from '../penalty/course.ts'
+import {deriveProceedingsState, findLastStep, hasAccusedTransferred, isCommitteeAtWork} from '../docket/state.ts'
+import {findSuspensionInForce} from '../penalty/case-status.ts'
 import * as filing from '../penalty/filing.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, describeAccusation, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {
+  buildStepFactsBlock,
+  describeAccusation,
+  formatDocketDocumentDate,
+  formatNameWithPost,
+  thai,
+} from '../step/paper.ts'
+import {type DocketSnapshot, defineStepKind, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const proposals = {
@@ -35,11 +41,18 @@ export const groundsDecidedStep = defineStepKind({
   signed: true,
   when(now) {
     const state = deriveProceedingsState(now)
-    if (now.docket.kind !== 'complaint' || (now.who && isOutsideGovernorAuthority(now.who)) || hasAccusedTransferred(now)) return false
+    if (
+      now.docket.kind !== 'complaint' ||
+      (now.who && isOutsideGovernorAuthority(now.who)) ||
+      hasAccusedTransferred(now)
+    )
+      return false
     if (state === 'investigating')
       return findLastStep(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
     // The governor may revise the decision on grounds until an inquiry committee is appointed.
-    return possibleStepIf(['minor', 'serious', 'charged', 'heard'].includes(state) && !findLastStep(now, 'inquiry-ordered'))
+    return possibleStepIf(
+      ['minor', 'serious', 'charged', 'heard'].includes(state) && !findLastStep(now, 'inquiry-ordered'),
+    )
   },
   letter: 'optional',
   words: 'required',
@@ -61,7 +74,8 @@ export const groundsDecidedStep = defineStepKind({
   },
   async problems(at, {details: {grounds, effect}, onDay}) {
     const isOvertaken =
-      !listGroundsChoices(at).some((each) => each === grounds) || (grounds === 'none' && !effect !== !findSuspensionInForce(at))
+      !listGroundsChoices(at).some((each) => each === grounds) ||
+      (grounds === 'none' && !effect !== !findSuspensionInForce(at))
     if (isOvertaken) return [{field: 'grounds', message: {key: 'docket.problem.overtaken'}}]
     return [
       ...validateGovernorAuthority(at.who, 'grounds'),
@@ -112,7 +126,8 @@ export const groundsDecidedStep = defineStepKind({
           ผลการพิจารณา: [
             buildStepFactsBlock({
               ผลการสืบสวน:
-                report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${formatDocketDocumentDate(report.onDay)}`,
+                report &&
+                `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${formatDocketDocumentDate(report.onDay)}`,
               ออกจากราชการเมื่อ: left && formatDocketDocumentDate(left),
               ความเห็น: thai(`triage.grounds.${grounds}`),
               ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,

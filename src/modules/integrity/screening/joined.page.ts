@@ -1,7 +1,7 @@
 // The docket panels that suggest similar dockets for a merger, and list the dockets already merged.
 import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listMergedDockets, findSimilarDockets} from './joined.store.ts'
+import {findSimilarDockets, listMergedDockets} from './joined.store.ts'
 import {canMergeDocket} from './joined.ts'
 
 export const similarDocketsSection: DocketSection = async ({deps, caller, opened, t}) => {

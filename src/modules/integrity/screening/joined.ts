@@ -8,11 +8,11 @@ import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {raiseDocketAlert} from '../docket/oversight.ts'
-import {isUndecidedCase, isAwaitingScreening, listAccusedStates} from '../docket/standing.ts'
+import {isAwaitingScreening, isUndecidedCase, listAccusedStates} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {possibleStepIf, defineStepKind} from '../step/step.ts'
+import {defineStepKind, possibleStepIf} from '../step/step.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
-import {selectMergeTargetDockets, listMergedDocketIds, findSimilarDockets} from './joined.store.ts'
+import {findSimilarDockets, listMergedDocketIds, selectMergeTargetDockets} from './joined.store.ts'
 
 export const canMergeDocket = (dossier: Dossier): boolean =>
   dossier.docket.kind === 'complaint' && listAccusedStates(dossier).every((state) => state === 'received')

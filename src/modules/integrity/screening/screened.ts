@@ -4,14 +4,14 @@ import type {Problem} from '#lib'
 import {type DocumentBlock, headingBlock, linesToBlocks} from '#services/approvals'
 import {civilServiceAct} from '../acts.ts'
 import type {ScreeningOutcome} from '../docket/details.ts'
-import {isAwaitingScreening, findLastStep, listAccusedStates} from '../docket/standing.ts'
+import {findLastStep, isAwaitingScreening, listAccusedStates} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {governorSuperiorTitle, formatDisciplinaryAuthority, findGovernorSubstitute} from '../power/commander.ts'
+import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from '../power/commander.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
-import {isOutsideGovernorAuthority, findJointInquiryAuthority, findDisciplinaryAuthority} from '../power/power.ts'
+import {findDisciplinaryAuthority, findJointInquiryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const screeningOutcomes = ['ours', 'other-commander', 'anti-corruption', 'service', 'closed'] as const
@@ -20,7 +20,8 @@ const screeningOutcomes = ['ours', 'other-commander', 'anti-corruption', 'servic
  * Lists the screening criteria (DP-03): the complaint is signed, identifies the accused and gives enough facts.
  * `signed` is omitted for an anonymous complaint.
  */
-const listScreeningCriteria = ({docket}: DocketSnapshot) => (['signed', 'identified', 'enough'] as const).slice(docket.anonymous)
+const listScreeningCriteria = ({docket}: DocketSnapshot) =>
+  (['signed', 'identified', 'enough'] as const).slice(docket.anonymous)
 
 const problem = (key: string): Problem[] => [{field: 'end', message: {key}}]
 
@@ -41,7 +42,9 @@ async function validateScreeningOutcome(at: DocketStepContext, end: ScreeningOut
   if (await findGovernorSubstitute(at)) return problem('docket.problem.governorConcerned')
   if (accused.length === 0) return problem('triage.problem.nobody')
   const someOurs = !accused.every(isOutsideGovernorAuthority)
-  return accused.filter((who) => !(someOurs && isOutsideGovernorAuthority(who))).flatMap((who) => validateGovernorAuthority(who, 'end'))
+  return accused
+    .filter((who) => !(someOurs && isOutsideGovernorAuthority(who)))
+    .flatMap((who) => validateGovernorAuthority(who, 'end'))
 }
 
 const namesEvidence = ({docket, steps}: DocketSnapshot) =>
@@ -50,7 +53,11 @@ const namesEvidence = ({docket, steps}: DocketSnapshot) =>
 const formatAuthorities = (accused: readonly AccusedTable[]) =>
   [...new Set(accused.map((who) => formatDisciplinaryAuthority(who, thai)))].join(' และ') || 'ผู้บังคับบัญชาผู้มีอำนาจ'
 
-function buildScreeningProposal({accused}: DocketStepContext, end: ScreeningOutcome, isPastGovernor: boolean): {title: string; proposal: string} {
+function buildScreeningProposal(
+  {accused}: DocketStepContext,
+  end: ScreeningOutcome,
+  isPastGovernor: boolean,
+): {title: string; proposal: string} {
   const others = accused.filter(isOutsideGovernorAuthority)
   const rest = ` ส่วนกรณีของ ${others.map(({name}) => name).join(' และ ')} ให้ส่งเรื่องให้${formatAuthorities(others)}`
   const to = isPastGovernor ? governorSuperiorTitle : formatAuthorities(others)
@@ -100,16 +107,23 @@ export const complaintScreenedStep = defineStepKind({
     // what was missing.
     const latest = findLastStep(now, 'screened', 'sent-on', 'added', 'evidence')
     if (docket.state === 'closed-no-accusation') return possibleStepIf(latest?.kind !== 'screened')
-    return possibleStepIf(findLastStep(now, 'screened')?.details.end !== 'ours' && docket.state === 'to-send-on' && !docket.caseOn)
+    return possibleStepIf(
+      findLastStep(now, 'screened')?.details.end !== 'ours' && docket.state === 'to-send-on' && !docket.caseOn,
+    )
   },
   letter: 'optional',
   words: 'required',
   own: ['words'],
   async asks(at) {
-    const offered = (await findGovernorSubstitute(at)) ? screeningOutcomes.filter((end) => end !== 'ours') : screeningOutcomes
+    const offered = (await findGovernorSubstitute(at))
+      ? screeningOutcomes.filter((end) => end !== 'ours')
+      : screeningOutcomes
     return {
       ...(at.fromPaper && {proposedOn: ask.optionalDay({help: 'triage.screened.proposedOnHelp'})}),
-      marks: ask.multipleChoice(ask.translatedChoices('triage.mark', listScreeningCriteria(at)), {optional: true, help: 'triage.screened.marksHelp'}),
+      marks: ask.multipleChoice(ask.translatedChoices('triage.mark', listScreeningCriteria(at)), {
+        optional: true,
+        help: 'triage.screened.marksHelp',
+      }),
       end: ask.singleChoice(ask.translatedChoices('triage.end', offered)),
       unsigned: ask.optionalSingleChoice(ask.translatedChoices('triage.unsigned', ['evidence', 'suspicion']), {
         help: 'triage.screened.unsignedHelp',
@@ -159,7 +173,10 @@ export const complaintScreenedStep = defineStepKind({
               เหตุที่รับเรื่องซึ่งไม่ลงชื่อ: unsigned && thai(`triage.unsigned.${unsigned}`),
             }),
           ],
-          เหตุผล: [...linesToBlocks(signer && 'เรื่องนี้เกี่ยวข้องกับผู้ว่าราชการจังหวัด จึงไม่เสนอผู้ว่าราชการจังหวัด'), ...linesToBlocks(text)],
+          เหตุผล: [
+            ...linesToBlocks(signer && 'เรื่องนี้เกี่ยวข้องกับผู้ว่าราชการจังหวัด จึงไม่เสนอผู้ว่าราชการจังหวัด'),
+            ...linesToBlocks(text),
+          ],
           ข้อเสนอ: proposal,
         },
         optional: {เรื่องที่ร้องเรียน: docket.title, ช่องทาง: thai(`docket.channel.${docket.channel}`)},

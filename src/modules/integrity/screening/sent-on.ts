@@ -6,13 +6,27 @@ import {linesToBlocks} from '#services/approvals'
 import {findAntiCorruptionFinding} from '../branch/basis.ts'
 import type {ComplaintReferralRoute} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsEver, isCommitteeAtWork, isUndecidedCase, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
+import {
+  deriveProceedingsState,
+  findLastStep,
+  isCommitteeAtWork,
+  isUndecidedCase,
+  listStepsEver,
+} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {governorSuperiorTitle, formatDisciplinaryAuthority, findGovernorSubstitute} from '../power/commander.ts'
+import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from '../power/commander.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepFactsBlock, formatDocketDocumentDate, buildAccusationQuestion, describeAccusation, signerNamePlaceholder, thai, formatNameWithPost} from '../step/paper.ts'
-import {type DocketStepContext, type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {
+  buildAccusationQuestion,
+  buildStepFactsBlock,
+  describeAccusation,
+  formatDocketDocumentDate,
+  formatNameWithPost,
+  signerNamePlaceholder,
+  thai,
+} from '../step/paper.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, nextStepIf, possibleStepIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {mustGovernorDecide} from './screened.ts'
 
@@ -23,7 +37,10 @@ const listReferableAccused = (now: DocketSnapshot): AccusedTable[] =>
     return state === 'to-send-on' || (isUndecidedCase(state) && !isCommitteeAtWork({...now, who}))
   })
 
-const listAccusedAwaitingReferral = (now: DocketSnapshot) => listReferableAccused(now).filter((who) => isOutsideGovernorAuthority(who) || deriveProceedingsState({...now, who}) === 'to-send-on')
+const listAccusedAwaitingReferral = (now: DocketSnapshot) =>
+  listReferableAccused(now).filter(
+    (who) => isOutsideGovernorAuthority(who) || deriveProceedingsState({...now, who}) === 'to-send-on',
+  )
 
 /** Returns the destination that screening chose for the whole complaint, or null if screening did not refer it. */
 function getScreeningDestination(now: DocketSnapshot): ComplaintReferralRoute | null {
@@ -48,7 +65,10 @@ async function suggestReferralLetter(at: DocketStepContext): Promise<{to: string
   const first = listAccusedAwaitingReferral(at).find(isOutsideGovernorAuthority)
   if (!first) return {to: '', accused: listAccusedAwaitingReferral(at)}
   const to = commander(first)
-  return {to, accused: listAccusedAwaitingReferral(at).filter((who) => !isOutsideGovernorAuthority(who) || commander(who) === to)}
+  return {
+    to,
+    accused: listAccusedAwaitingReferral(at).filter((who) => !isOutsideGovernorAuthority(who) || commander(who) === to),
+  }
 }
 
 const titles: Record<ComplaintReferralRoute, string> = {
@@ -68,7 +88,9 @@ function describeStepsTaken(at: DocketStepContext, who: AccusedTable): string {
   const stepsDone = done.flatMap((step) =>
     step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${formatDocketDocumentDate(step.onDay)}` : [],
   )
-  return [`ผู้ถูกกล่าวหา ${formatNameWithPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`].filter(Boolean).join(' ')
+  return [`ผู้ถูกกล่าวหา ${formatNameWithPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`]
+    .filter(Boolean)
+    .join(' ')
 }
 
 export const caseReferredStep = defineStepKind({
@@ -79,19 +101,28 @@ export const caseReferredStep = defineStepKind({
   signed: 'past-governor',
   when: (now) =>
     now.docket.kind === 'complaint' &&
-    (nextStepIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) || possibleStepIf(listReferableAccused(now).length > 0)),
+    (nextStepIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) ||
+      possibleStepIf(listReferableAccused(now).length > 0)),
   letter: 'optional',
   words: 'optional',
   own: ['words'],
   async asks(at) {
     const first = await suggestReferralLetter(at)
     const route = getScreeningDestination(at)
-    const people = listReferableAccused(at).map((who) => ({value: who.id, label: who.name, help: formatDisciplinaryAuthority(who, thai)}))
+    const people = listReferableAccused(at).map((who) => ({
+      value: who.id,
+      label: who.name,
+      help: formatDisciplinaryAuthority(who, thai),
+    }))
     const routes = route ? [route] : (['other-commander', 'anti-corruption'] as const)
     const suggestions = ['เลขาธิการคณะกรรมการ ป.ป.ช.', 'เลขาธิการคณะกรรมการ ป.ป.ท.', governorSuperiorTitle]
     const whom = people.length > 1 && routes.includes('other-commander')
     return {
-      ...(!route && {route: ask.singleChoice<ComplaintReferralRoute>(ask.translatedChoices('triage.end', routes), {first: 'other-commander'})}),
+      ...(!route && {
+        route: ask.singleChoice<ComplaintReferralRoute>(ask.translatedChoices('triage.end', routes), {
+          first: 'other-commander',
+        }),
+      }),
       to: ask.text(240, {first: first.to, suggestions}),
       matter: buildAccusationQuestion({...at, who: first.accused[0] ?? null}),
       ...(whom && {whom: ask.multipleChoice(people, {first: pluckIds(first.accused)})}),
@@ -114,8 +145,13 @@ export const caseReferredStep = defineStepKind({
     const problem = (field: string, key: string) => [{field, message: {key}}]
     if (!sent.every((who) => listReferableAccused(at).includes(who)) || (route && route !== details.route))
       return problem('to', 'docket.problem.overtaken')
-    const mayGo = route !== null || details.route !== 'other-commander' || sent.every((who) => listAccusedAwaitingReferral(at).includes(who))
-    const together = at.accused.filter((who) => sent.includes(who) || deriveProceedingsState({...at, who}) === 'handed-over')
+    const mayGo =
+      route !== null ||
+      details.route !== 'other-commander' ||
+      sent.every((who) => listAccusedAwaitingReferral(at).includes(who))
+    const together = at.accused.filter(
+      (who) => sent.includes(who) || deriveProceedingsState({...at, who}) === 'handed-over',
+    )
     return mayGo || !(await mustGovernorDecide(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
   },
   async revert(_tx, at, {details}) {
@@ -149,7 +185,9 @@ export const caseReferredStep = defineStepKind({
 })
 
 const listUnacknowledgedReferrals = (now: DocketSnapshot) =>
-  listStepsEver(now, 'sent-on').filter(({id}) => !listStepsEver(now, 'hand-over-received').some(({details}) => details.sentStepId === id))
+  listStepsEver(now, 'sent-on').filter(
+    ({id}) => !listStepsEver(now, 'hand-over-received').some(({details}) => details.sentStepId === id),
+  )
 
 export const referralReceivedStep = defineStepKind({
   kind: 'hand-over-received',
@@ -170,7 +208,8 @@ export const referralReceivedStep = defineStepKind({
   }),
   details(at, {sent, receipt, onDay}, refuse) {
     const day = at.steps.find(({id}) => id === sent)?.onDay ?? onDay
-    if (onDay < day && sent !== listUnacknowledgedReferrals(at)[0]?.id) refuse('onDay', 'docket.problem.tooEarly', {day})
+    if (onDay < day && sent !== listUnacknowledgedReferrals(at)[0]?.id)
+      refuse('onDay', 'docket.problem.tooEarly', {day})
     return {sentStepId: sent, receipt}
   },
   paper(at, {details, onDay}, {receiver}) {

@@ -4,7 +4,12 @@ import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {loadDisciplineLaw} from '../law.ts'
 import {complaintPortal} from '../report/report.portal.ts'
-import {listStatisticsNotes, type StatisticsPageData, buildComplaintTables, findUnrecordedComplaintPeriod} from './statistics.page.ts'
+import {
+  buildComplaintTables,
+  findUnrecordedComplaintPeriod,
+  listStatisticsNotes,
+  type StatisticsPageData,
+} from './statistics.page.ts'
 import {loadPublicComplaintFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const

@@ -1,6 +1,6 @@
 // Masks the small counts in a year's complaint statistics, so that no individual case can be identified.
-import {type SuppressibleCount, suppressSmallCounts, sumCounts} from '#lib'
-import {corruptionCategories, type ComplaintFigures, type ComplaintCounts, type CountBreakdown} from './statistics.ts'
+import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
+import {type ComplaintCounts, type ComplaintFigures, type CountBreakdown, corruptionCategories} from './statistics.ts'
 
 /**
  * The smallest yearly total published for ITA. Yearly figures reveal no month, channel, agency or verdict, so their
@@ -44,7 +44,10 @@ function uncoversOutcomes({finished, pending}: ComplaintCounts, outcome: CountBr
   return [pendingPeople - pending, otherFinished, hiddenPeople - pending].some((count) => isSmall(count, minCount))
 }
 
-function maskCorruptionFigures({months, ...year}: ComplaintFigures['corruption'], minCount: number): ComplaintFigures['corruption'] {
+function maskCorruptionFigures(
+  {months, ...year}: ComplaintFigures['corruption'],
+  minCount: number,
+): ComplaintFigures['corruption'] {
   const splits = ({finished, pending}: ComplaintCounts) => !isSmall(finished, minCount) && !isSmall(pending, minCount)
   const totals = suppressSmallCounts(
     months.map(({total}) => total),
@@ -80,7 +83,8 @@ export function maskSmallComplaintCounts(figures: ComplaintFigures, minCount: nu
   const published = maskCorruptionFigures(corruption, minCount)
   // The complaints of corruption are published, so the total of all complaints would reveal how few the others are.
   const hidesTables = isSmall(all, minCount) || isSmall(all - (published.total ?? 0), minCount)
-  const shown = <K extends string>(shares: CountBreakdown<K>) => (hidesTables ? maskAllShares(shares) : maskSmallShares(shares, minCount))
+  const shown = <K extends string>(shares: CountBreakdown<K>) =>
+    hidesTables ? maskAllShares(shares) : maskSmallShares(shares, minCount)
   const outcomes = uncoversOutcomes(published, outcome, minCount) ? maskAllShares(outcome) : shown(outcome)
   const punished = outcomes.rows.find(({name}) => name === 'punished')?.count ?? null
   return {

@@ -3,12 +3,18 @@
 import type {Reader, Translate} from '#core'
 import type {SuppressibleCount} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {type UnrecordedPeriod, findUnrecordedPeriod} from '#services/settings'
+import {findUnrecordedPeriod, type UnrecordedPeriod} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {callout, pageHead, withQuery} from '#web'
 import {complaintCategories} from '../docket/docket.ts'
 import {complaintRecordSource} from '../records-begin.store.ts'
-import {corruptionCategories, type ComplaintFigures, type ComplaintCounts, type CountBreakdown, statisticsPath} from './statistics.ts'
+import {
+  type ComplaintCounts,
+  type ComplaintFigures,
+  type CountBreakdown,
+  corruptionCategories,
+  statisticsPath,
+} from './statistics.ts'
 
 export const complaintReportTypes = ['committee', 'ita'] as const
 
@@ -100,7 +106,8 @@ export function omitHiddenTables(data: StatisticsPageData, lang: Lang, t: Transl
   }
 }
 
-export const formatComplaintStatisticsTitle = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
+export const formatComplaintStatisticsTitle = ({report, year}: StatisticsParams, t: Translate): string =>
+  t(`tally.title.${report}`, {year})
 
 function describeCategories(t: Translate): string {
   const list = (names: readonly string[]) => names.map((name) => `“${t(`docket.category.${name}`)}”`).join(' ')
@@ -148,8 +155,14 @@ export function buildComplaintStatisticsSheet(
   t: Translate,
 ): {headings: string[]; rows: WrittenCell[][]} {
   const tables = buildComplaintTables(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
-  const title = read.edition === 'own' ? t('tally.secret', {title: formatComplaintStatisticsTitle(read, t)}) : formatComplaintStatisticsTitle(read, t)
-  return {headings: [title, '', '', ''], rows: [...tables, [], ...listAllStatisticsNotes(read, t).map((note) => [note])]}
+  const title =
+    read.edition === 'own'
+      ? t('tally.secret', {title: formatComplaintStatisticsTitle(read, t)})
+      : formatComplaintStatisticsTitle(read, t)
+  return {
+    headings: [title, '', '', ''],
+    rows: [...tables, [], ...listAllStatisticsNotes(read, t).map((note) => [note])],
+  }
 }
 
 type Choices = {years: number[]; editions: StatisticsParams['edition'][]}
@@ -176,7 +189,10 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     lead: formatComplaintStatisticsTitle(read, t),
     choices: [
       {label: t('tally.choose.year'), tabs: tabs('year', years, String), isYears: true},
-      {label: t('tally.choose.report'), tabs: tabs('report', complaintReportTypes, (report) => t(`tally.report.${report}`))},
+      {
+        label: t('tally.choose.report'),
+        tabs: tabs('report', complaintReportTypes, (report) => t(`tally.report.${report}`)),
+      },
       {label: t('tally.choose.edition'), tabs: tabs('edition', editions, (edition) => t(`tally.edition.${edition}`))},
     ]
       .filter(({tabs}) => tabs.length > 1)

@@ -1,32 +1,38 @@
 import {type Deps, transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type WrittenCell, streamWorkbook} from '#lib/sheets'
+import {streamWorkbook, type WrittenCell} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
-import {selectDocketsIncludingDestroyed, selectAccessibleDockets} from '../docket/access.store.ts'
+import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {listStepsEver, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
+import {deriveProceedingsState, listStepsEver, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
 import {
-  listAllStatisticsNotes,
-  omitHiddenTables,
+  buildComplaintStatisticsSheet,
   buildComplaintStatisticsUrl,
   complaintReportTypes,
+  findUnrecordedComplaintPeriod,
+  formatComplaintStatisticsTitle,
+  formatStatisticsTables,
+  listAllStatisticsNotes,
+  omitHiddenTables,
   type StatisticsPageData,
   type StatisticsParams,
-  buildComplaintStatisticsSheet,
-  formatStatisticsTables,
   statisticsPage,
-  formatComplaintStatisticsTitle,
-  findUnrecordedComplaintPeriod,
 } from './statistics.page.ts'
-import {type DocketOfYear, loadPublicComplaintFigures, loadComplaintsOfYear} from './statistics.store.ts'
-import {canSeeInternalComplaintStatistics, calculateComplaintFigures, canSeePublicComplaintStatistics, getComplaintOutcome, statisticsPath} from './statistics.ts'
+import {type DocketOfYear, loadComplaintsOfYear, loadPublicComplaintFigures} from './statistics.store.ts'
+import {
+  calculateComplaintFigures,
+  canSeeInternalComplaintStatistics,
+  canSeePublicComplaintStatistics,
+  getComplaintOutcome,
+  statisticsPath,
+} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(statisticsPath, (ctx) => showStatistics(ctx, deps))
@@ -46,12 +52,19 @@ function readRequest(ctx: Ctx, {clock}: Deps) {
   const {ability} = ctx.state.caller
   const query = parseQueryParams(ctx)
   const now = fiscalYearOf(clock.today())
-  const editions = [...(canSeeInternalComplaintStatistics(ability) ? ['own' as const] : []), ...(canSeePublicComplaintStatistics(ability) ? ['public' as const] : [])]
+  const editions = [
+    ...(canSeeInternalComplaintStatistics(ability) ? ['own' as const] : []),
+    ...(canSeePublicComplaintStatistics(ability) ? ['public' as const] : []),
+  ]
   const edition = orNotFound(editions.find((each) => each === query.edition) ?? editions[0])
   const requestedYear = Number(query.year)
   const isYear = Number.isInteger(requestedYear) && requestedYear <= now && requestedYear > now - maxYearsBack
   const year = isYear ? requestedYear : edition === 'own' ? now : now - 1
-  const params: StatisticsParams = {year, edition, report: complaintReportTypes.find((each) => each === query.report) ?? 'committee'}
+  const params: StatisticsParams = {
+    year,
+    edition,
+    report: complaintReportTypes.find((each) => each === query.report) ?? 'committee',
+  }
   const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])
   return {asked: params, editions, years: [...years]}
 }
@@ -66,7 +79,8 @@ async function readFigures(
   const today = clock.today()
   const {year} = params
   const unrecorded = await findUnrecordedComplaintPeriod(db, year, today, t)
-  if (params.edition === 'public') return {...params, unrecorded, ...(await loadPublicComplaintFigures(db, {ability}, year, today))}
+  if (params.edition === 'public')
+    return {...params, unrecorded, ...(await loadPublicComplaintFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
   const read = await loadComplaintsOfYear(db, selectDocketsIncludingDestroyed(db, ability), year, endOfTime)
   return {...params, unrecorded, least, until: today, figures: calculateComplaintFigures(read, year, today)}
@@ -138,7 +152,6 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   })
   sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${params.year}`, bytes)
 }
-
 
 const appealResults = {
   upheld: 'ยกอุทธรณ์',

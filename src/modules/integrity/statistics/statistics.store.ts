@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {type selectAccessibleDockets, notBarredCondition} from '../docket/access.store.ts'
+import {notBarredCondition, type selectAccessibleDockets} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {listOfficeHolderAccounts} from '../docket/guard.store.ts'
@@ -50,7 +50,9 @@ export async function selectPubliclyCountedDockets(db: Reader, today: Day): Prom
 async function selectDocketsInScope(db: Reader, of: StatisticsScope, today: Day): Promise<{dockets: Dockets}> {
   const {dockets} = await selectPubliclyCountedDockets(db, today)
   if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
-  return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarredCondition(of.ability))}
+  return {
+    dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarredCondition(of.ability)),
+  }
 }
 
 /**
@@ -62,7 +64,11 @@ export async function loadPublicComplaintFigures(db: Reader, of: StatisticsScope
   const until = fiscalYearEnd(year)
   if (until >= today) return {least: minCount, until, figures: null}
   const read = await loadComplaintsOfYear(db, (await selectDocketsInScope(db, of, today)).dockets, year, until)
-  return {least: minCount, until, figures: maskSmallComplaintCounts(calculateComplaintFigures(read, year, until), minCount)}
+  return {
+    least: minCount,
+    until,
+    figures: maskSmallComplaintCounts(calculateComplaintFigures(read, year, until), minCount),
+  }
 }
 
 /**

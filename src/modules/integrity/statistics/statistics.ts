@@ -6,7 +6,13 @@ import {addMonths, type Day, daysBetween, fiscalYearStart} from '#thai'
 import type {DocketStepName} from '../docket/details.ts'
 import {complaintCategories, complaintChannels, docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listCurrentSteps, listStepsEver, isUndecidedCase, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
+import {
+  deriveProceedingsState,
+  isUndecidedCase,
+  listCurrentSteps,
+  listStepsEver,
+  type ProceedingsView,
+} from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
 export const statisticsPath = '/integrity/statistics'
@@ -42,17 +48,16 @@ export type CountedDocket = Pick<DocketTable, 'category' | 'channel' | 'received
 
 /** Finds the penalty order that has not been replaced, quashed or cancelled. */
 const findEffectivePenalty = (whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined =>
-  listCurrentSteps(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<DocketStep<'penalty-ordered'> | undefined>(
-    (order, step) => {
-      if (step.kind === 'penalty-ordered') return step
-      const ends =
-        step.kind === 'appeal-decided'
-          ? step.details.outcome.startsWith('quashed')
-          : step.details.penaltyStepId === order?.id
-      return ends ? undefined : order
-    },
-    undefined,
-  )
+  listCurrentSteps(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<
+    DocketStep<'penalty-ordered'> | undefined
+  >((order, step) => {
+    if (step.kind === 'penalty-ordered') return step
+    const ends =
+      step.kind === 'appeal-decided'
+        ? step.details.outcome.startsWith('quashed')
+        : step.details.penaltyStepId === order?.id
+    return ends ? undefined : order
+  }, undefined)
 
 export function getComplaintOutcome(whose: ProceedingsView): ComplaintOutcome {
   const state = deriveProceedingsState(whose)
@@ -75,7 +80,11 @@ const measuredStages = {
   order: [[], ['penalty-ordered', 'discharged']],
 } satisfies Record<string, [DocketStepName[], DocketStepName[]]>
 
-function measureStageDays(whose: ProceedingsView, receivedOn: Day, [begins, ends]: [DocketStepName[], DocketStepName[]]): number[] {
+function measureStageDays(
+  whose: ProceedingsView,
+  receivedOn: Day,
+  [begins, ends]: [DocketStepName[], DocketStepName[]],
+): number[] {
   const from = begins.length === 0 ? {onDay: receivedOn, place: 0} : listStepsEver(whose, ...begins)[0]
   const to = from && listStepsEver(whose, ...ends).find(({place}) => (place ?? 0) > (from.place ?? 0))
   return from && to ? [Math.max(0, daysBetween(from.onDay, to.onDay))] : []
@@ -87,7 +96,10 @@ function summariseDurations(days: number[]) {
   return {count: days.length, median: days.length > 0 ? middle : null, longest: sorted.at(-1) ?? null}
 }
 
-export type CountBreakdown<K extends string = string> = {total: SuppressibleCount; rows: {name: K; count: SuppressibleCount}[]}
+export type CountBreakdown<K extends string = string> = {
+  total: SuppressibleCount
+  rows: {name: K; count: SuppressibleCount}[]
+}
 export type ComplaintCounts = {total: SuppressibleCount; finished: SuppressibleCount; pending: SuppressibleCount}
 
 export type ComplaintFigures = {
@@ -110,12 +122,18 @@ const listCasesByAccused = ({accused, steps}: CountedDocket): ProceedingsView[] 
   (accused.length > 0 ? accused : [null]).map((who) => ({steps, proposed: [], who}))
 
 function countComplaintsByStatus(dockets: readonly CountedDocket[]): ComplaintCounts {
-  const pending = dockets.filter((docket) => listCasesByAccused(docket).some((whose) => getComplaintOutcome(whose) === 'pending')).length
+  const pending = dockets.filter((docket) =>
+    listCasesByAccused(docket).some((whose) => getComplaintOutcome(whose) === 'pending'),
+  ).length
   return {total: dockets.length, finished: dockets.length - pending, pending}
 }
 
 /** Calculates a fiscal year's statistics from its dockets. Months that start after `until` are left out. */
-export function calculateComplaintFigures(dockets: readonly CountedDocket[], year: number, until: Day): ComplaintFigures {
+export function calculateComplaintFigures(
+  dockets: readonly CountedDocket[],
+  year: number,
+  until: Day,
+): ComplaintFigures {
   const people = dockets.flatMap(listCasesByAccused)
   const punished = people.filter((whose) => getComplaintOutcome(whose) === 'punished')
   const corrupt = dockets.filter(({category}) => corruptionCategories.includes(category))
@@ -138,7 +156,9 @@ export function calculateComplaintFigures(dockets: readonly CountedDocket[], yea
     ),
     times: Object.entries(measuredStages).map(([name, span]) => ({
       name,
-      ...summariseDurations(dockets.flatMap(({steps, receivedOn}) => measureStageDays({steps, proposed: [], who: null}, receivedOn, span))),
+      ...summariseDurations(
+        dockets.flatMap(({steps, receivedOn}) => measureStageDays({steps, proposed: [], who: null}, receivedOn, span)),
+      ),
     })),
     corruption: {
       ...countComplaintsByStatus(corrupt),

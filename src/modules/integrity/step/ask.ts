@@ -2,8 +2,13 @@
 // the answer appears in the step's summary.
 import {z} from 'zod'
 import {type Reader, type Translate, translator} from '#core'
-import {pluckIds, type Message} from '#lib'
-import {splitNameAndPositionNumber, findOfficialsByName, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {type Message, pluckIds} from '#lib'
+import {
+  findOfficialsByName,
+  loadOfficialPositionsOnDate,
+  type OfficialPositionSummary,
+  splitNameAndPositionNumber,
+} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import {field, type Option} from '#web'
 import * as read from '#web/fields'
@@ -20,11 +25,17 @@ export type StepQuestion<T = unknown> = field.Field<T> & {
 }
 
 export type StepQuestions = Record<string, StepQuestion>
-export type StepAnswers<A extends StepQuestions> = {[Name in keyof A]: NonNullable<A[Name]> extends StepQuestion<infer T> ? T : never}
+export type StepAnswers<A extends StepQuestions> = {
+  [Name in keyof A]: NonNullable<A[Name]> extends StepQuestion<infer T> ? T : never
+}
 
 type QuestionOptions = Partial<field.Widget> & Pick<StepQuestion, 'first'>
 
-const defineQuestion = <T>({widget, schema}: field.Field<T>, describe: StepQuestion<T>['say'], {first, ...more}: QuestionOptions = {}): StepQuestion<T> => ({
+const defineQuestion = <T>(
+  {widget, schema}: field.Field<T>,
+  describe: StepQuestion<T>['say'],
+  {first, ...more}: QuestionOptions = {},
+): StepQuestion<T> => ({
   widget: {...widget, ...more},
   schema,
   say: describe,
@@ -38,18 +49,28 @@ const optional = {optional: true} as const
 /** A date more than this many days from today needs the user's confirmation, because its year is probably mistyped. */
 export const plausibleDateRange = {usualWithin: 330} as const
 
-export const text = (max: number, more?: QuestionOptions) => defineQuestion<string>(field.text(max), formatTextAnswer, more)
-export const optionalText = (max: number, more?: QuestionOptions) => defineQuestion(field.text(max, optional), formatTextAnswer, more)
-export const lines = (max: number, more?: QuestionOptions) => defineQuestion<string>(field.textarea(max), formatTextAnswer, more)
-export const optionalLines = (max: number, more?: QuestionOptions) => defineQuestion(field.textarea(max, optional), formatTextAnswer, more)
-export const day = (more?: QuestionOptions) => defineQuestion<Day>(field.date(plausibleDateRange), formatDateAnswer, more)
-export const optionalDay = (more?: QuestionOptions) => defineQuestion(field.date({...optional, ...plausibleDateRange}), formatDateAnswer, more)
-export const number = (min: number, max: number, more?: QuestionOptions) => defineQuestion<number>(field.integer(min, max), String, more)
-export const flag = (more?: QuestionOptions) => defineQuestion(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
+export const text = (max: number, more?: QuestionOptions) =>
+  defineQuestion<string>(field.text(max), formatTextAnswer, more)
+export const optionalText = (max: number, more?: QuestionOptions) =>
+  defineQuestion(field.text(max, optional), formatTextAnswer, more)
+export const lines = (max: number, more?: QuestionOptions) =>
+  defineQuestion<string>(field.textarea(max), formatTextAnswer, more)
+export const optionalLines = (max: number, more?: QuestionOptions) =>
+  defineQuestion(field.textarea(max, optional), formatTextAnswer, more)
+export const day = (more?: QuestionOptions) =>
+  defineQuestion<Day>(field.date(plausibleDateRange), formatDateAnswer, more)
+export const optionalDay = (more?: QuestionOptions) =>
+  defineQuestion(field.date({...optional, ...plausibleDateRange}), formatDateAnswer, more)
+export const number = (min: number, max: number, more?: QuestionOptions) =>
+  defineQuestion<number>(field.integer(min, max), String, more)
+export const flag = (more?: QuestionOptions) =>
+  defineQuestion(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 
 /** Builds choices whose labels are the messages `<keyPrefix>.<value>`. */
-export const translatedChoices = <const V extends string>(keyPrefix: string, values: readonly V[]): QuestionChoice<V>[] =>
-  values.map((value) => ({value, word: `${keyPrefix}.${value}`}))
+export const translatedChoices = <const V extends string>(
+  keyPrefix: string,
+  values: readonly V[],
+): QuestionChoice<V>[] => values.map((value) => ({value, word: `${keyPrefix}.${value}`}))
 
 const valuesOf = <V extends string>(choices: readonly QuestionChoice<V>[]) => choices.map(({value}) => value)
 const optionsOf = (choices: readonly QuestionChoice[]) => (t: Translate) =>
@@ -86,7 +107,10 @@ export const multipleChoice = <V extends string>(choices: readonly QuestionChoic
   )
 
 /** Converts a value from a step's summary back to form input. It is the inverse of the question's `say` method. */
-export function summaryValueToInput({widget: {kind, options}}: StepQuestion, value: StepSummary[number]['value']): string | string[] {
+export function summaryValueToInput(
+  {widget: {kind, options}}: StepQuestion,
+  value: StepSummary[number]['value'],
+): string | string[] {
   const t = translator('th')
   const choices = typeof options === 'function' ? options(t) : []
   const typed = (each: string | Message) => {
@@ -104,7 +128,10 @@ type OfficialLookupContext = {db: Reader; provinceId: string; day: Day}
  * Finds the official with the entered name, and returns their position on the given date. A position number in brackets
  * distinguishes namesakes. Returns an error message if the name is unknown or ambiguous.
  */
-export async function resolveOfficialByName({db, provinceId, day}: OfficialLookupContext, typed: string): Promise<OfficialPositionSummary | Message> {
+export async function resolveOfficialByName(
+  {db, provinceId, day}: OfficialLookupContext,
+  typed: string,
+): Promise<OfficialPositionSummary | Message> {
   const {name} = splitNameAndPositionNumber(typed)
   const matches = (await findOfficialsByName(db, provinceId, [typed])).get(typed) ?? []
   if (matches.length > 1) {
@@ -116,7 +143,10 @@ export async function resolveOfficialByName({db, provinceId, day}: OfficialLooku
 }
 
 /** A question that looks up an official in the personnel register by name. The answer is null if the field is empty. */
-export function optionalOfficial(where: OfficialLookupContext, more?: QuestionOptions): StepQuestion<OfficialPositionSummary | null> {
+export function optionalOfficial(
+  where: OfficialLookupContext,
+  more?: QuestionOptions,
+): StepQuestion<OfficialPositionSummary | null> {
   const {widget, schema} = field.text(240, {help: 'docket.help.official', ...optional})
   const lookedUp = schema.transform(async (typed, context) => {
     const found = typed === null ? null : await resolveOfficialByName(where, typed)
@@ -133,5 +163,8 @@ export function optionalOfficial(where: OfficialLookupContext, more?: QuestionOp
 
 export function official(where: OfficialLookupContext, more?: QuestionOptions): StepQuestion<OfficialPositionSummary> {
   const params = optionalOfficial(where, {optional: false, ...more})
-  return {...params, schema: params.schema.refine((posting) => posting !== null, 'form.required')} as StepQuestion<OfficialPositionSummary>
+  return {
+    ...params,
+    schema: params.schema.refine((posting) => posting !== null, 'form.required'),
+  } as StepQuestion<OfficialPositionSummary>
 }

@@ -1,4 +1,4 @@
-import {findOfficeHolderName, formatSignerNameLine, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {findOfficeHolderName, formatOfficePosition, formatSignerNameLine, loadOfficeNames} from '#services/approvals'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import {signerNamePlaceholder} from './paper.ts'
 import type {DocketStepContext} from './step.ts'
@@ -8,5 +8,10 @@ export async function loadLetterSignatureBlock(at: DocketStepContext): Promise<s
   if (await findGovernorSubstitute(at)) return [[signerNamePlaceholder]]
   const {deps, db, docket, today} = at
   const name = await findOfficeHolderName(deps, db, 'governor', docket.unitId, today)
-  return [[name ? formatSignerNameLine(name) : signerNamePlaceholder, formatOfficePosition('governor', await loadOfficeNames(deps, db, docket.unitId))]]
+  return [
+    [
+      name ? formatSignerNameLine(name) : signerNamePlaceholder,
+      formatOfficePosition('governor', await loadOfficeNames(deps, db, docket.unitId)),
+    ],
+  ]
 }

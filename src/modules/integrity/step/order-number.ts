@@ -8,8 +8,8 @@ import {
   parseDocumentNumber,
   recordTypedOrderNumber,
   registerYear,
-  validateTypedNumber,
   typedNumberQuestions,
+  validateTypedNumber,
 } from '#services/registers'
 import {isDay} from '#thai'
 import {docketStepSubject} from '../docket/docket.ts'
@@ -23,9 +23,13 @@ type NumberingContext = Pick<DocketStepContext, 'db' | 'deps' | 'docket' | 'toda
  */
 export const changesPersonnelFile = ({details}: Pick<StepDraft, 'details'>): boolean => 'effect' in details
 
-export const isDocketOrderStep = (kind: StepKind, step: Pick<StepDraft, 'details'>): boolean => kind.isOrder ?? changesPersonnelFile(step)
+export const isDocketOrderStep = (kind: StepKind, step: Pick<StepDraft, 'details'>): boolean =>
+  kind.isOrder ?? changesPersonnelFile(step)
 
-export async function validateDocketOrderNumber({db, docket, today, fromPaper}: NumberingContext, text: string): Promise<Problem[]> {
+export async function validateDocketOrderNumber(
+  {db, docket, today, fromPaper}: NumberingContext,
+  text: string,
+): Promise<Problem[]> {
   const {number, year} = parseDocumentNumber(text)
   if (fromPaper && /^\d+$/.test(number) && year !== null && year !== registerYear(today))
     return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]

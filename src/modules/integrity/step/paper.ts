@@ -3,13 +3,13 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, listRecordDecisions, parseFrozenNames, toDocumentView} from '#services/approvals'
-import {type DocumentTemplate, readSignatureLines, type DocumentSheet} from '#services/documents'
+import {type DocumentSheet, type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, docketStepById} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
-import type {Dossier, DocketStep, StepSummary} from '../docket/dossier.ts'
-import {listStepsEver, type ProceedingsView} from '../docket/standing.ts'
-import type {AccusedTable, DocketTable, DocketStepTable} from '../docket/tables.ts'
+import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
+import {listStepsEver, type ProceedingsView} from '../docket/state.ts'
+import type {AccusedTable, DocketStepTable, DocketTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
@@ -65,7 +65,10 @@ export const addProvinceToAddressee = (to: string, office: string): string =>
   deciderTitlePattern.exec(to)?.[0] === to ? to.replace(/จังหวัด$/, () => /จังหวัด.*/.exec(office)?.[0] ?? 'จังหวัด') : to
 
 /** Arranges a document's signature blocks in rows. Committee members sign two to a row. */
-function buildSignatureRows(step: StepSignatureData, {form, to = '', signers = [], office, proposer}: ArchivedDocument) {
+function buildSignatureRows(
+  step: StepSignatureData,
+  {form, to = '', signers = [], office, proposer}: ArchivedDocument,
+) {
   const isSubmitted = step.signature !== null || isDraft(step)
   const unsigned = [signerNamePlaceholder, ...(isSubmitted ? [`ผู้ว่าราชการ${getProvinceName(office)}`] : [])]
   const lines = step.signature === null ? unsigned : readSignatureLines(step.signature)
@@ -151,7 +154,8 @@ export const stepTemplate: DocumentTemplate = {
   // These imports are lazy to avoid a cycle: both files import the list of step kinds, and every step kind imports this
   // file.
   requireAuthor: async (...args) => (await import('./step-author.ts')).requireStepAuthor(...args),
-  recordNumber: async (...args) => (await import('../correction/numbering.actions.ts')).recordStepNumberAndDate(...args),
+  recordNumber: async (...args) =>
+    (await import('../correction/numbering.actions.ts')).recordStepNumberAndDate(...args),
 }
 
 /** Returns the accusation as the office has stated it in the appointing order or for a manifest offence. */

@@ -1,26 +1,26 @@
 // Defines the approval request for a docket step that needs a signature, so that it follows the ordinary approval
 // workflow.
-import {type Deps, anonymousActor, type Tx} from '#core'
+import {anonymousActor, type Deps, type Tx} from '#core'
 import {conflict, type Message, Refusal, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {type ApprovalKind, diffDocumentLines, type ApprovalResult, headingBlock, textBlock} from '#services/approvals'
+import {type ApprovalKind, type ApprovalResult, diffDocumentLines, headingBlock, textBlock} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {freeOutsideNumber} from '#services/registers'
 import type {Day} from '#thai'
-import {docketById, loadDossier, docketStepById, docketSteps} from '../docket/docket.store.ts'
-import {docketSubject, docketStepSubject} from '../docket/docket.ts'
+import {docketById, docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
+import {docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {lockDocket, refreshDocketState} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
-import {type ArchivedDocument, stepTemplate, buildStepSigningCopy} from './paper.ts'
+import {type ArchivedDocument, buildStepSigningCopy, stepTemplate} from './paper.ts'
 import {determineStepSafeguards} from './signer.ts'
 import {applyStepEffects, takeStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
 import {buildOrderCoveringMemo, parseStoredStepDocument} from './step-wording.ts'
-import {getNextStepSequence, buildStepContext} from './step-write.ts'
+import {buildStepContext, getNextStepSequence} from './step-write.ts'
 
 export const docketStepApproval: ApprovalKind = {
   label: 'docket.matter',
@@ -83,7 +83,10 @@ export const docketStepApproval: ApprovalKind = {
     const at = {...dossier, who, today: deps.clock.today(), deps, db, ability: await deps.abilityOf(anonymousActor, db)}
     const obstacles = await listSigningObstacles(at, row, on)
     if (obstacles.length > 0) return obstacles
-    return [...((await kind.outdated?.(at, getStepAsSignedOn(at, row, on))) ?? []), ...(await changedFacts(at, kind, row))]
+    return [
+      ...((await kind.outdated?.(at, getStepAsSignedOn(at, row, on))) ?? []),
+      ...(await changedFacts(at, kind, row)),
+    ]
   },
   async propose(tx, deps, id) {
     const {docketId, kind, accusedId, typed} = await docketSteps.locked(tx, id, null)
@@ -145,7 +148,12 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
  * Handles the end of a step's approval request: completes the step if approved, and otherwise marks it as returned.
  * @throws Refusal conflict if the step is no longer possible, in which case it can only be returned.
  */
-async function handleApprovalEnded(tx: Tx, id: string, {state, on, words: text, signature}: ApprovalResult, deps: Deps): Promise<void> {
+async function handleApprovalEnded(
+  tx: Tx,
+  id: string,
+  {state, on, words: text, signature}: ApprovalResult,
+  deps: Deps,
+): Promise<void> {
   const dossier = await lockDocket(tx, (await docketStepById(tx.db, id))?.docketId ?? '')
   const {id: docketId, unitId} = dossier.docket
   const row = await docketSteps.locked(tx, id, null)
@@ -160,7 +168,12 @@ async function handleApprovalEnded(tx: Tx, id: string, {state, on, words: text, 
   if (await isSignerBarred(at, signature?.[0] ?? '')) throw conflict('docket.problem.signerBarred')
   const [obstacle] = await listSigningObstacles(at, row, on)
   if (obstacle) throw new Refusal('conflict', obstacle)
-  const signed = {state: 'done', place: getNextStepSequence(dossier), onDay: on, signature: JSON.stringify(signature)} as const
+  const signed = {
+    state: 'done',
+    place: getNextStepSequence(dossier),
+    onDay: on,
+    signature: JSON.stringify(signature),
+  } as const
   await docketSteps.change(tx, row, signed, 'step-signed', {unitId})
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
 }

@@ -11,14 +11,20 @@ type ServedDocumentKind = keyof typeof deemed
 export type ServiceDetails = {way: DocumentServiceMethod; knownOn: Day}
 
 /** Returns the date on which a document is deemed served. `onDay` is the date on which it was handed over or posted. */
-export const calculateDeemedServiceDate = (documentKind: ServedDocumentKind, method: DocumentServiceMethod, onDay: Day): Day =>
-  method === 'hand' || method === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[method])
+export const calculateDeemedServiceDate = (
+  documentKind: ServedDocumentKind,
+  method: DocumentServiceMethod,
+  onDay: Day,
+): Day => (method === 'hand' || method === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[method]))
 
 const fieldLabels = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 
 /** Builds the form questions on how a document was served, for use as a step kind's `asks`. */
 export const buildServiceQuestions = () => ({
-  way: ask.singleChoice(ask.translatedChoices('serving.ways', ['hand', 'refused', 'post', 'post-abroad']), fieldLabels('way')),
+  way: ask.singleChoice(
+    ask.translatedChoices('serving.ways', ['hand', 'refused', 'post', 'post-abroad']),
+    fieldLabels('way'),
+  ),
   witness: ask.optionalText(240, fieldLabels('witness')),
   posted: ask.optionalText(60, {...fieldLabels('posted'), width: 'medium'}),
 })
@@ -35,7 +41,8 @@ export function buildServiceDetails(
 }
 
 /** Adds the date of deemed service to a step's summary, for use as a step kind's `says`. */
-export const buildServiceSummary = (_at: unknown, {details}: {details: ServiceDetails}, answers: StepSummary): StepSummary => [
-  ...answers,
-  {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}},
-]
+export const buildServiceSummary = (
+  _at: unknown,
+  {details}: {details: ServiceDetails},
+  answers: StepSummary,
+): StepSummary => [...answers, {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}}]

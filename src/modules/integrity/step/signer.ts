@@ -6,22 +6,29 @@ import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import {overseerRoles} from '#services/alerts'
 import {buildOfficeAuthority} from '#services/approvals'
-import {isSamePerson, type PersonIdentity, type SigningPolicy, type DocumentInterests, signerWidget, type RecordingContext} from '#services/from-paper'
+import {
+  type DocumentInterests,
+  isSamePerson,
+  type PersonIdentity,
+  type RecordingContext,
+  type SigningPolicy,
+  signerWidget,
+} from '#services/from-paper'
 import type {Ctx} from '#web'
 import {isBarredFromDocket} from '../docket/concern.ts'
-import {docketById, loadDossier, docketStepById, listDocketStepRows} from '../docket/docket.store.ts'
+import {docketById, docketStepById, listDocketStepRows, loadDossier} from '../docket/docket.store.ts'
 import {
-  type DocketState,
   caseManagerRoles,
+  type DocketState,
   disciplineDocumentType,
   docketPath,
   docketSubject,
-  isFinalDocketState,
   fallbackCaseManagerRole,
+  isFinalDocketState,
 } from '../docket/docket.ts'
-import type {Dossier, DocketStep, StepSummary} from '../docket/dossier.ts'
+import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
-import {docketStateAfterStep} from '../docket/standing.ts'
+import {docketStateAfterStep} from '../docket/state.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import {listRecordStartDates} from '../records-begin.store.ts'
 import type {DocketStepContext, StepKind} from './step.ts'
@@ -95,7 +102,8 @@ export async function determineStepSafeguards(typing: RecordingContext, stepId: 
   const dossier = await loadDossier(typing.db, await docketById(typing.db, row.docketId))
   const {id, reference} = dossier.docket
   const state = docketStateAfterStep({...row, details: readJson(row.details)} as DocketStep)
-  const isFinal = row.kind === 'revoked' || (state !== null && (isFinalDocketState(state) || decidedStates.includes(state)))
+  const isFinal =
+    row.kind === 'revoked' || (state !== null && (isFinalDocketState(state) || decidedStates.includes(state)))
   const who = dossier.accused.find((each) => each.id === row.accusedId)
   const alert = {key: 'dockets.alert.decidedOnPaper', values: {step: {key: `docket.step.${row.kind}`}}}
   return {
@@ -116,10 +124,19 @@ export async function determineStepSafeguards(typing: RecordingContext, stepId: 
  * Returns the authority to sign a step on paper, which is the governor's unless the docket involves the governor.
  * Without `stepId`, the result serves only to suggest and validate a signer's name.
  */
-export async function loadStepSigningPolicy(typing: RecordingContext, {signed}: StepKind, at: DocketStepContext, stepId?: string): Promise<SigningPolicy> {
+export async function loadStepSigningPolicy(
+  typing: RecordingContext,
+  {signed}: StepKind,
+  at: DocketStepContext,
+  stepId?: string,
+): Promise<SigningPolicy> {
   const office: Office = (signed === 'past-governor' && (await findGovernorSubstitute(at))) || 'governor'
   return {
-    ...buildOfficeAuthority(typing, {offices: ['governor', office], unitId: at.docket.unitId, matter: disciplineDocumentType}),
+    ...buildOfficeAuthority(typing, {
+      offices: ['governor', office],
+      unitId: at.docket.unitId,
+      matter: disciplineDocumentType,
+    }),
     ...(stepId ? await determineStepSafeguards(typing, stepId) : {concerned: listInvolvedPeople(at)}),
   }
 }

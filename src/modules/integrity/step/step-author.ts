@@ -5,15 +5,15 @@ import {findOpenDecision, listDecisionSteps, withdrawRequest} from '#services/ap
 import {type Authorship, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
 import {nameWithoutTitle} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
-import {loadDossier, docketStepById, docketSteps} from '../docket/docket.store.ts'
+import {docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
 import {docketPath, docketRecord, docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {listAllAppointedMembers} from '../inquiry/follow.ts'
+import {listMentionedPeople, validateWitnessAnonymity} from '../inquiry/anonymity.ts'
+import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
-import {listMentionedPeople, validateWitnessAnonymity} from '../inquiry/unnamed.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {stepTemplate} from './paper.ts'
 import {submitStep} from './step.actions.ts'
@@ -23,7 +23,12 @@ import {buildStepContext} from './step-write.ts'
 const hasSignature = async (db: Reader, decisionId: string): Promise<boolean> =>
   (await listDecisionSteps(db, decisionId)).some(({signedOn}) => signedOn !== null)
 
-async function getWordingStage(db: Reader, actor: Actor, dossier: Dossier, row: DocketStepTable): Promise<Authorship['stage']> {
+async function getWordingStage(
+  db: Reader,
+  actor: Actor,
+  dossier: Dossier,
+  row: DocketStepTable,
+): Promise<Authorship['stage']> {
   if (!parseStoredStepDocument(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
     const request = await findOpenDecision(db, docketStepSubject, row.id)
@@ -100,7 +105,8 @@ export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => 
     record: docketRecord(docket),
     href: isProposed ? docketPath(docket.id) : `${docketStepPath(docket.id, id)}/paper`,
     stage: await getWordingStage(db, caller.actor, dossier, row),
-    checkText: (wording) => (leavesDocket ? validateWitnessAnonymity(dossier, {wording}, true).map(({message}) => message) : []),
+    checkText: (wording) =>
+      leavesDocket ? validateWitnessAnonymity(dossier, {wording}, true).map(({message}) => message) : [],
     ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
     secretCase: {
       privateValues: (text) => privateValues(dossier, text),

@@ -8,17 +8,17 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {filterUploadsByField} from '#services/files'
 import {requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
-import {type Ctx, type Fields, field, type RequestState, type Upload, buildFormWidgets} from '#web'
+import {buildFormWidgets, type Ctx, type Fields, field, type RequestState, type Upload} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {validateWitnessAnonymity} from '../inquiry/unnamed.ts'
+import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
+import {getEarliestStepDate} from './backdating.ts'
 import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
 import {buildStepSignerWidget} from './signer.ts'
-import type {DocketStepContext, StepDraft, ReportFieldError, SharedStepInput, StepKind} from './step.ts'
-import {getEarliestStepDate} from './true-day.ts'
+import type {DocketStepContext, ReportFieldError, SharedStepInput, StepDraft, StepKind} from './step.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files', 'signer']
 
@@ -67,7 +67,10 @@ export const questionsToFields = (asks: ask.StepQuestions, labels: string): Fiel
 const anyDay = ask.day({label: 'docket.field.onDay'})
 
 /** The date fields of a step's form for which a distant date needs confirmation, for use in the form's `adapt`. */
-export const stepDateFields = questionsToFields({onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay}, 'docket.field')
+export const stepDateFields = questionsToFields(
+  {onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay},
+  'docket.field',
+)
 
 export const getInitialAnswers = (asks: ask.StepQuestions) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
@@ -92,7 +95,11 @@ export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Tr
  * Returns the form input of a stored step. For steps from earlier releases, which did not store it, the input is
  * reconstructed from the step's summary.
  */
-export async function restoreStepAnswers(kind: StepKind, at: DocketStepContext, row: DocketStepTable): Promise<RequestState['body']> {
+export async function restoreStepAnswers(
+  kind: StepKind,
+  at: DocketStepContext,
+  row: DocketStepTable,
+): Promise<RequestState['body']> {
   const shared = {onDay: formatDay(row.onDay, 'th', 'numeric'), letter: row.letter ?? '', words: row.words ?? ''}
   if (row.typed !== null) return {...readJson(row.typed), ...shared}
   const summary = readJson<StepSummary>(row.said)
@@ -119,14 +126,20 @@ export async function parseStepAnswers(asks: Fields, body: RequestState['body'])
  * Parses and validates a step's submitted form.
  * @throws Refusal invalid, listing all errors.
  */
-export async function parseStepForm(kind: StepKind, at: DocketStepContext, body: RequestState['body'], sent: readonly Upload[]) {
+export async function parseStepForm(
+  kind: StepKind,
+  at: DocketStepContext,
+  body: RequestState['body'],
+  sent: readonly Upload[],
+) {
   const uploads = kind.files ? filterUploadsByField(sent) : []
   const scans = filterUploadsByField(sent, 'scans')
   const today = at.deps.clock.today()
   const asks = await buildStepQuestions(kind, at)
   const {answers, problems} = await parseStepAnswers(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
-  const refuse: ReportFieldError = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
+  const refuse: ReportFieldError = (field, key, values) =>
+    void problems.push({field, message: values ? {key, values} : {key}})
   const from = kind.takenFrom?.(at)
   const input = {
     onDay: from?.onDay ?? at.today,
@@ -150,7 +163,13 @@ export async function parseStepForm(kind: StepKind, at: DocketStepContext, body:
   const isDated = !problems.some(({field}) => field === 'onDay')
   const numberProblems = async () => (letter && isDated ? validateDocketOrderNumber(at, letter) : [])
   if (!isReadable) throw invalid([...problems, ...(kind.isOrder || !kind.letter ? await numberProblems() : [])])
-  const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as StepDraft
+  const draft = {
+    kind: kind.kind,
+    onDay,
+    letter,
+    words: text,
+    details: await kind.details(at, input, refuse),
+  } as StepDraft
   if (isDocketOrderStep(kind, draft)) problems.push(...(await numberProblems()))
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   for (const message of (await kind.outdated?.(at, draft)) ?? []) problems.push({field: '', message})

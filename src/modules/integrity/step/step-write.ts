@@ -13,9 +13,14 @@ import {refreshDocketAccess} from '../docket/guard.ts'
 import {refreshDocketState} from '../docket/lock.ts'
 import {alertNewBars} from '../docket/oversight.ts'
 import {type ArchivedDocument, addProvinceToAddressee, stepTemplate} from './paper.ts'
-import type {DocketStepContext, StepDraft, StepDocument} from './step.ts'
+import type {DocketStepContext, StepDocument, StepDraft} from './step.ts'
 
-export const buildStepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): DocketStepContext => ({
+export const buildStepContext = (
+  tx: Tx,
+  deps: Deps,
+  dossier: Dossier,
+  accusedId: string | null = null,
+): DocketStepContext => ({
   ...dossier,
   who: dossier.accused.find(({id}) => id === accusedId) ?? null,
   today: tx.today,
@@ -55,7 +60,11 @@ async function withOfficeNames(
   }
 }
 
-export async function buildStepColumns<K extends DocketStepName>(tx: Tx, {deps, docket}: DocketStepContext, step: NewStep<K>) {
+export async function buildStepColumns<K extends DocketStepName>(
+  tx: Tx,
+  {deps, docket}: DocketStepContext,
+  step: NewStep<K>,
+) {
   const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
   const archived = paper && (await withOfficeNames(tx, deps, docket.unitId, paper))
   return {

@@ -3,27 +3,32 @@ import {conflict, invalid, notFound, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
 import {archiveIssuedDocument, copyWording, rewordedBody} from '#services/documents'
-import {markFromPaper, noteLateEntry, buildRecordingContext} from '#services/from-paper'
+import {buildRecordingContext, markFromPaper, noteLateEntry} from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
 import type {RequestState, Upload} from '#web'
-import {listDocketStepRows, docketSteps} from '../docket/docket.store.ts'
+import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {disciplineDocumentType, docketRecord, docketStepSubject} from '../docket/docket.ts'
-import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
-import {refreshDocketAccess, isBarredFromDocket} from '../docket/guard.ts'
+import {isBarredFromDocket, refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
-import {listStepsEver} from '../docket/standing.ts'
+import {listStepsEver} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
-import {changesPersonnelFile, isDocketOrderStep, validateDocketOrderNumber, registerOrderNumber} from './order-number.ts'
+import {getLatestStepDate, parseStepDate} from './backdating.ts'
+import {
+  changesPersonnelFile,
+  isDocketOrderStep,
+  registerOrderNumber,
+  validateDocketOrderNumber,
+} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import {loadStepSigningPolicy} from './signer.ts'
-import type {DocketStepContext, StepDraft, DocketSnapshot, StepKind} from './step.ts'
+import type {DocketSnapshot, DocketStepContext, StepDraft, StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
 import {buildOrderCoveringMemo, parseStoredStepDocument} from './step-wording.ts'
 import {buildStepContext, writeStep} from './step-write.ts'
-import {getLatestStepDate, parseStepDate} from './true-day.ts'
 
 /**
  * Returns whether a step is required `next`, merely `possible`, or unavailable (false). A step that already awaits a
@@ -88,9 +93,11 @@ export async function takeStep(tx: Tx, deps: Deps, taken: TakeStepInput): Promis
   const fromPaper = Boolean(kind.signed && taken.fromPaper)
   const isDated = fromPaper || !kind.signed
   const day = isDated ? parseStepDate(now, body.onDay) : undefined
-  const today = day && getStepAvailability(kind, {...now, today: day}) ? day : findStepAvailableDate(kind, now, isDated && !day)
+  const today =
+    day && getStepAvailability(kind, {...now, today: day}) ? day : findStepAvailableDate(kind, now, isDated && !day)
   if (!today || (!fromPaper && kind.isOnlyFromPaper?.(now))) throw conflict('docket.problem.notNow')
-  if (fromPaper && kind.signed === true && (await findGovernorSubstitute(now))) throw conflict('docket.problem.governorConcerned')
+  if (fromPaper && kind.signed === true && (await findGovernorSubstitute(now)))
+    throw conflict('docket.problem.governorConcerned')
   const at = {...now, today, fromPaper}
   const isOvertaken = body.taken && !kind.aside && Number(body.taken) < countStepsTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
@@ -141,8 +148,15 @@ export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string,
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
       await withdrawReturnedRequest(tx, docketStepSubject, earlier.id)
   await storeWording(tx, id, docket.unitId)
-  const decisionId = await submitForApproval(tx, deps, {matter: disciplineDocumentType, subjectId: id, route, note: null})
-  await docketSteps.change(tx, await docketSteps.locked(tx, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
+  const decisionId = await submitForApproval(tx, deps, {
+    matter: disciplineDocumentType,
+    subjectId: id,
+    route,
+    note: null,
+  })
+  await docketSteps.change(tx, await docketSteps.locked(tx, id, null), {decisionId}, 'step-submitted', {
+    unitId: docket.unitId,
+  })
   await invalidateAllAbilities(tx)
 }
 
@@ -192,7 +206,12 @@ type Numbering = {letter: string; reason: string | null}
  * Records the number that a step's document received in the register of confidential documents, often after signature.
  * Changing an existing number requires a reason.
  */
-export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: DocketStepTable, {letter, reason}: Numbering) {
+export async function numberStep(
+  tx: Tx,
+  deps: Deps,
+  {id, docketId, kind}: DocketStepTable,
+  {letter, reason}: Numbering,
+) {
   const dossier = await lockDocketForAction(tx, docketId, findDocketStepKind(kind)?.by ?? 'edit')
   const row = await docketSteps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()

@@ -9,17 +9,22 @@ import type {Day} from '#thai'
 import {canAmendStepKind} from '../correction/amendment.ts'
 import {canCorrectDocketStep, canWithdrawDocketStep} from '../correction/correction.ts'
 import type {StepLink} from '../docket/docket.page.ts'
-import {newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
+import {appendQueryParam, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {findDocketStepKind, docketStepKinds} from '../kinds.ts'
-import {amendmentNotes, translateStepSummary, getStepPaperSigner} from './paper.ts'
+import {docketStepKinds, findDocketStepKind} from '../kinds.ts'
+import {amendmentNotes, getStepPaperSigner, translateStepSummary} from './paper.ts'
 import {canEnterStepNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
 import {buildStepWordingLinks} from './step-author.ts'
 
 /** Returns a step's label, followed by the accused's name if the docket has several accused. */
-export function formatStepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
+export function formatStepName(
+  {accused}: Pick<Dossier, 'accused'>,
+  kind: string,
+  accusedId: string | null,
+  t: Translate,
+) {
   const who = accused.length > 1 ? accused.find(({id}) => id === accusedId) : undefined
   return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
 }
@@ -49,7 +54,13 @@ export const listAvailableStepLinks = (opened: AuthorisedDossier, today: Day, t:
       }),
     )
 
-function buildStepView(opened: AuthorisedDossier, row: DocketStepTable, files: FileView[], noteOn: SignerNotes, t: Translate) {
+function buildStepView(
+  opened: AuthorisedDossier,
+  row: DocketStepTable,
+  files: FileView[],
+  noteOn: SignerNotes,
+  t: Translate,
+) {
   const {id, kind, state, accusedId, onDay, letter, words: text, withdrawnReason} = row
   const {docket, allowed} = opened
   const path = docketStepPath(docket.id, id)
@@ -57,7 +68,10 @@ function buildStepView(opened: AuthorisedDossier, row: DocketStepTable, files: F
   const again = appendQueryParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
   const numbering = allowed.edit && canEnterStepNumber(row) ? `${path}/number` : null
   const amendmentPath = (by: string) =>
-    allowed.edit && state === 'done' && canAmendStepKind(by, findDocketStepKind(kind)) && !opened.proposed.some((step) => step.kind === by)
+    allowed.edit &&
+    state === 'done' &&
+    canAmendStepKind(by, findDocketStepKind(kind)) &&
+    !opened.proposed.some((step) => step.kind === by)
       ? appendQueryParam(newStepPath(docket.id, by), `step=${id}`)
       : null
   const signer = getStepPaperSigner(row)
@@ -120,7 +134,10 @@ export async function buildStepViews(
 }
 
 /** Links each available step that was returned by an approver to a form prefilled with the earlier input. */
-export function linkReturnedSteps(links: readonly StepLink[], steps: Awaited<ReturnType<typeof buildStepViews>>['steps']) {
+export function linkReturnedSteps(
+  links: readonly StepLink[],
+  steps: Awaited<ReturnType<typeof buildStepViews>>['steps'],
+) {
   const backOf = ({kind, accusedId}: StepLink) =>
     steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
   return {

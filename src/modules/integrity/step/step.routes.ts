@@ -6,14 +6,20 @@ import {docketConsequences} from '../correction/consequences.ts'
 import {showRetainedOrder} from '../disposal/destroyed.routes.ts'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps} from '../docket/docket.store.ts'
-import {docketPath, newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
-import {docketForms, canStillReadDocket, redirectByDocketAccess} from '../docket/docket-form.ts'
+import {appendQueryParam, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
+import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from './order-number.ts'
 import {amendmentNotes, stepTemplate} from './paper.ts'
-import {findStepAvailableDate, takeStep, countStepsTaken, getStepAvailability, resolveStepAccused} from './step.actions.ts'
+import {
+  countStepsTaken,
+  findStepAvailableDate,
+  getStepAvailability,
+  resolveStepAccused,
+  takeStep,
+} from './step.actions.ts'
 import {formatStepName} from './step.page.ts'
 import {buildStepForm, stepDateFields} from './step-form.ts'
 
@@ -58,7 +64,9 @@ export function stepRoutes(router: Routes, deps: Deps): void {
           ...shown.hidden,
         ],
         wordingHint: at.isProposed ? t('docket.wordingHint') : null,
-        otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: appendQueryParam(ctx.url, 'paper=1')} : null,
+        otherForm: at.isProposed
+          ? {label: t('docket.fromPaper.link'), href: appendQueryParam(ctx.url, 'paper=1')}
+          : null,
         form: {...formModel({fields, submission: newId()}, values, state.problems, t), confirmed: shown.form.confirmed},
       }
     },

@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import type {DocketAction} from '../docket/access.store.ts'
 import type {DocketStepDetails, DocketStepName} from '../docket/details.ts'
-import type {Dossier, DocketStep, StepSummary} from '../docket/dossier.ts'
+import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import type {StepAnswers, StepQuestions} from './ask.ts'
 import {stepDocumentSchema} from './step-document.schema.ts'
@@ -33,7 +33,10 @@ export type DocketStepContext = DocketSnapshot & {
 }
 
 /** A step that is not yet stored. If it needs a signature, its date is today until it is signed. */
-export type StepDraft<K extends DocketStepName = DocketStepName> = Pick<DocketStep<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
+export type StepDraft<K extends DocketStepName = DocketStepName> = Pick<
+  DocketStep<K>,
+  'kind' | 'onDay' | 'letter' | 'words' | 'details'
+>
 
 /**
  * The document that a step produces, always in Thai. The form `record` is a committee's document, which lists its own
@@ -115,7 +118,11 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   /**
    * Builds the step's stored details from the parsed answers. Call `refuse` to report answers that are inconsistent.
    */
-  details(at: DocketStepContext, input: StepAnswers<A> & SharedStepInput, refuse: ReportFieldError): DocketStepDetails[K] | Promise<DocketStepDetails[K]>
+  details(
+    at: DocketStepContext,
+    input: StepAnswers<A> & SharedStepInput,
+    refuse: ReportFieldError,
+  ): DocketStepDetails[K] | Promise<DocketStepDetails[K]>
   /** Returns the ID of the accused, if the answers make a docket-level step concern one accused. */
   whose?(draft: StepDraft<K>): string | null
   /** Returns the errors that block the step. It runs when the form is submitted and again when the step is signed. */
@@ -127,7 +134,11 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   outdated?(at: DocketStepContext, draft: StepDraft<K>): Promise<Message[]>
   /** Builds the summary shown under the step. By default, the summary lists the form's answers. */
   says?(at: DocketStepContext, draft: StepDraft<K>, answers: StepSummary): StepSummary
-  paper?(at: DocketStepContext, draft: StepDraft<K>, input: StepAnswers<A> & SharedStepInput): StepDocument | Promise<StepDocument>
+  paper?(
+    at: DocketStepContext,
+    draft: StepDraft<K>,
+    input: StepAnswers<A> & SharedStepInput,
+  ): StepDocument | Promise<StepDocument>
   /**
    * Applies the step's effects once it is recorded or signed; `at` already contains the step.
    * @returns Any details that become known only then.
@@ -150,8 +161,9 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   amends?: true
 }
 
-export const defineStepKind = <K extends DocketStepName, A extends StepQuestions = Record<never, never>>(kind: StepKind<K, A>): StepKind =>
-  kind as unknown as StepKind
+export const defineStepKind = <K extends DocketStepName, A extends StepQuestions = Record<never, never>>(
+  kind: StepKind<K, A>,
+): StepKind => kind as unknown as StepKind
 
 /** Returns `nextStepIf` if the condition is truthy, and otherwise false. For use in a step kind's `when`. */
 export const nextStepIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)

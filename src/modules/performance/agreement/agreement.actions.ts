@@ -2,10 +2,10 @@ import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
-import {getFrameworkVersion, type AgreementScale} from '../framework/framework.ts'
+import {type AgreementScale, getFrameworkVersion} from '../framework/framework.ts'
 import type {NewAgreement} from './agreement.fields.ts'
 import {agreements, assertNoDuplicateAgreement, findOfficialAsParty} from './agreement.store.ts'
-import {agreementKinds, isPersonalAgreementLevel, type AgreementKey} from './agreement.ts'
+import {type AgreementKey, agreementKinds, isPersonalAgreementLevel} from './agreement.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
 export const buildRecordedByColumns = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
@@ -42,7 +42,12 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
   const side = {framework, level, fiscalYear: input.fiscalYear, unitId, officialId: person?.id ?? null}
   if (!can(tx.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
-  return addAgreement(tx, createAgreementPartyFinder(deps, tx.db), side, getFrameworkVersion(framework, input.fiscalYear, tx.today))
+  return addAgreement(
+    tx,
+    createAgreementPartyFinder(deps, tx.db),
+    side,
+    getFrameworkVersion(framework, input.fiscalYear, tx.today),
+  )
 }
 
 /**

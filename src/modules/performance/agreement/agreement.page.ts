@@ -2,21 +2,21 @@ import {can, type Translate} from '#core'
 import type {Problem} from '#lib'
 import {decisionPath, decisionStateBadge, type PartySignature} from '#services/approvals'
 import {type PaperRecordTable, parseScanIds} from '#services/from-paper'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import type {ApprovalRequestWithAccess} from '../approval-requests.store.ts'
 import type {CascadeDeviation} from '../cascade/negotiation.ts'
 import {resultNoticePath} from '../closing/closing.ts'
 import {describeScoreSource} from '../dashboard/indicator-row.ts'
-import type {ScoredAgreement} from '../dashboard/standing.ts'
+import type {ScoredAgreement} from '../dashboard/scoring.ts'
 import {formatWeight, fullWeight} from '../decimal.ts'
 import {findUnadoptedFrameworkVersion, frameworkName, getFrameworkVersion} from '../framework/framework.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import type {AgreementDraft} from '../indicator/indicator.actions.ts'
 import {isIndicatorDropped, validateIndicatorsForSigning, weightsTotal} from '../indicator/indicator.ts'
-import {measurementLines, formatManualEntryNote} from '../indicator/measurement.ts'
+import {formatManualEntryNote, measurementLines} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
-import type {ApprovalRequestWithAccess} from '../papers-open.store.ts'
-import {type OutdatedReport, buildOutdatedReportNotice} from '../report/outdated.ts'
+import {buildOutdatedReportNotice, type OutdatedReport} from '../report/outdated.ts'
 import {buildAgreementReportRow} from '../report/report.page.ts'
 import type {
   AgreementChangeTable,
@@ -28,17 +28,23 @@ import type {
 import type {AgreementWithUnitName} from './agreement.store.ts'
 import {
   agreementPath,
-  agreementsPath,
-  isAgreementInForce,
-  hasExternalReceiver,
-  formatAgreementParty,
-  parseAgreementPeriods,
-  getAgreementSigners,
   agreementStatusBadge,
+  agreementsPath,
+  formatAgreementParty,
+  getAgreementSigners,
+  hasExternalReceiver,
+  isAgreementInForce,
+  parseAgreementPeriods,
 } from './agreement.ts'
 import {formatShortAgreementTitle} from './agreement-crumbs.ts'
-import {formatReportingPeriod, formatOptionalScore} from './agreements.page.ts'
-import {compareAgreementEditions, getEditionAfterChange, getEditionBeforeChange, buildAgreementEdition, formatIndicatorTargets} from './change.ts'
+import {formatOptionalScore, formatReportingPeriod} from './agreements.page.ts'
+import {
+  buildAgreementEdition,
+  compareAgreementEditions,
+  formatIndicatorTargets,
+  getEditionAfterChange,
+  getEditionBeforeChange,
+} from './change.ts'
 
 type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
 
@@ -90,7 +96,10 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
   const writes = draft !== null && drafts
   const sends = draft !== null && can(ability, 'propose', 'Agreement', row)
   return {
-    ...pageHead(formatShortAgreementTitle(row, t), {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`}),
+    ...pageHead(formatShortAgreementTitle(row, t), {
+      label: t('agreement.many'),
+      href: `${agreementsPath}?year=${row.fiscalYear}`,
+    }),
     lead: frameworkName(row.framework, lang),
     badge: agreementStatusBadge(row.state, t),
     propose: sends ? `${path}/proposal` : null,
@@ -116,8 +125,8 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
         name: t('agreement.editionOf', {edition: change.edition}),
         signedOn: change.signedOn,
         reason: change.reason,
-        differences: compareAgreementEditions(getEditionBeforeChange(change), getEditionAfterChange(change), t).map((each) =>
-          buildDifferenceView(each, t),
+        differences: compareAgreementEditions(getEditionBeforeChange(change), getEditionAfterChange(change), t).map(
+          (each) => buildDifferenceView(each, t),
         ),
       })),
     facts: buildAgreementFacts(read, reader),
@@ -138,7 +147,8 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
 
 type T = PageReader['t']
 
-const openChange = ({changes}: AgreementPageData) => changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
+const openChange = ({changes}: AgreementPageData) =>
+  changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
 
 const isHalfSigned = (read: AgreementPageData): boolean => (openChange(read) ?? read.row).state === 'half-signed'
 
@@ -170,7 +180,9 @@ function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageR
  */
 function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {today, t}: PageReader) {
   const {row} = read
-  const news = isAgreementInForce(row) ? findUnadoptedFrameworkVersion({...row, periods: parseAgreementPeriods(row)}, today) : null
+  const news = isAgreementInForce(row)
+    ? findUnadoptedFrameworkVersion({...row, periods: parseAgreementPeriods(row)}, today)
+    : null
   const agreedOn = [row.signedOn, ...read.changes.map(({signedOn}) => signedOn)]
   if (!news || openChange(read) || agreedOn.some((day) => day !== null && day >= news.from)) return null
   const periods = news.periods.map((months) => t('agreement.months', {months})).join(', ')
@@ -205,8 +217,15 @@ function returnedNotice({draft, papers: [latest]}: AgreementPageData, t: T) {
   }
 }
 
-function buildMissingItemsNotice({agreement, indicators}: AgreementDraft, {partyProblems}: AgreementPageData, {t}: PageReader) {
-  const lacks = [...partyProblems.map((each) => ({...each, id: null})), ...validateIndicatorsForSigning(indicators, agreement.scale)]
+function buildMissingItemsNotice(
+  {agreement, indicators}: AgreementDraft,
+  {partyProblems}: AgreementPageData,
+  {t}: PageReader,
+) {
+  const lacks = [
+    ...partyProblems.map((each) => ({...each, id: null})),
+    ...validateIndicatorsForSigning(indicators, agreement.scale),
+  ]
   if (lacks.length === 0) return null
   const items = lacks.map(({id, message: {key, values}}) => ({
     text: t(key, values),
@@ -234,9 +253,11 @@ function buildOpenChangeView(read: AgreementPageData, writes: boolean, {t}: Page
   return {
     title: t(`agreement.changing.${change.state}`, {edition: change.edition}),
     reason: change.reason,
-    differences: compareAgreementEditions(buildAgreementEdition(row, [...indicators]), getEditionAfterChange(change), t).map((each) =>
-      buildDifferenceView(each, t),
-    ),
+    differences: compareAgreementEditions(
+      buildAgreementEdition(row, [...indicators]),
+      getEditionAfterChange(change),
+      t,
+    ).map((each) => buildDifferenceView(each, t)),
     withdrawal: writes ? confirmButton(withdrawal, t) : null,
   }
 }
@@ -267,7 +288,10 @@ function buildIndicatorRows(
 }
 
 /** Lists the signatures that someone other than the named parties gave on their behalf. */
-const listProxySignatures = ({makerName, receiverName}: AgreementWithUnitName, sides: readonly PartySignature[]): readonly PartySignature[] =>
+const listProxySignatures = (
+  {makerName, receiverName}: AgreementWithUnitName,
+  sides: readonly PartySignature[],
+): readonly PartySignature[] =>
   sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
 
 function buildAgreementFacts({row, sides}: AgreementPageData, {t}: PageReader) {

@@ -5,10 +5,10 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
-  type DocumentBlock,
-  numericCell,
   createNameFreezer,
+  type DocumentBlock,
+  documentCell,
+  numericCell,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
@@ -20,10 +20,16 @@ import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {agreementById, type AgreementWithUnitName} from './agreement.store.ts'
+import {type AgreementWithUnitName, agreementById} from './agreement.store.ts'
 import {agreementPath, agreementSubject, agreementTitle, formatAgreementParty} from './agreement.ts'
 import {findOpenAgreementChange} from './change.store.ts'
-import {compareAgreementEditions, type AgreementEdition, getEditionAfterChange, buildAgreementEdition, formatIndicatorTargets} from './change.ts'
+import {
+  type AgreementEdition,
+  buildAgreementEdition,
+  compareAgreementEditions,
+  formatIndicatorTargets,
+  getEditionAfterChange,
+} from './change.ts'
 import {agreementBody, requireAgreementAuthor} from './clauses.ts'
 import {agreementSigningRoutes} from './parties.ts'
 import {loadAgreementInterests} from './signer.actions.ts'
@@ -119,7 +125,13 @@ function buildFactsBlock(row: AgreementWithUnitName): DocumentBlock {
 /** Builds the table of indicators for the approval document and for printed pages. */
 const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
   kind: 'table',
-  head: [numericCell('ที่'), documentCell('ตัวชี้วัด'), documentCell('หน่วยวัด'), numericCell('น้ำหนัก (ร้อยละ)'), documentCell('เป้าหมายตามระดับคะแนน')],
+  head: [
+    numericCell('ที่'),
+    documentCell('ตัวชี้วัด'),
+    documentCell('หน่วยวัด'),
+    numericCell('น้ำหนัก (ร้อยละ)'),
+    documentCell('เป้าหมายตามระดับคะแนน'),
+  ],
   rows: rows
     .filter((row) => !isIndicatorDropped(row))
     .map((row) => [

@@ -3,7 +3,7 @@
 import {can, canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
-import {indicatorPath, indicatorSubject, indicatorResultSubject} from '../indicator/result.ts'
+import {indicatorPath, indicatorResultSubject, indicatorSubject} from '../indicator/result.ts'
 import {agreements, ownAgreementRequests} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 

@@ -1,5 +1,5 @@
 import {type Caller, can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, pluckIds, notFound, once} from '#lib'
+import {forbidden, idPattern, notFound, once, pluckIds} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {listPartySignatures} from '#services/approvals'
 import {listFileViews} from '#services/files'
@@ -9,33 +9,38 @@ import {arrangeList, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  loadEarlierWorkCard,
   formGroup,
+  getPageReader,
   linksToOpenWork,
-  type PageReader,
+  loadEarlierWorkCard,
   loadRecordPanels,
+  type PageReader,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
 } from '#web'
+import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {findClosingLink} from '../closing/closing.store.ts'
-import {scoreAgreements} from '../dashboard/standing.ts'
+import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
-import {frameworkName, agreementFrameworks, type AgreementLevel, agreementLevels} from '../framework/framework.ts'
+import {type AgreementLevel, agreementFrameworks, agreementLevels, frameworkName} from '../framework/framework.ts'
 import {loadIndicatorBaselines} from '../indicator/baseline.store.ts'
 import {findAgreementDraft} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
-import {listApprovalRequestsWithAccess} from '../papers-open.store.ts'
 import {listAgreementReports} from '../report/report.store.ts'
 import {filterSubmittedResults} from '../report/report.ts'
 import {buildPendingReportsList} from '../report/waiting.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
-import {listAgreementYears, searchAgreements, countAgreements, listEarlierUnsignedAgreements} from './agreement.store.ts'
+import {
+  countAgreements,
+  listAgreementYears,
+  listEarlierUnsignedAgreements,
+  searchAgreements,
+} from './agreement.store.ts'
 import {
   agreementKinds,
   agreementPath,
@@ -44,10 +49,10 @@ import {
   agreementTitle,
   isPersonalAgreementLevel,
 } from './agreement.ts'
-import {loadRequestedAgreement} from './agreement-of.routes.ts'
-import {agreementsPage, agreementFilterStates} from './agreements.page.ts'
+import {agreementFilterStates, agreementsPage} from './agreements.page.ts'
 import {agreementsSource} from './agreements.source.ts'
 import {listAgreementChanges} from './change.store.ts'
+import {loadRequestedAgreement} from './load-agreement.routes.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
 const pageSize = 50
@@ -119,7 +124,9 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
       : [])
   const rows = found.slice(0, pageSize)
   const scored =
-    rows.length > 0 ? scoreAgreements(await loadAgreementScoringData(deps.db, ability, {ids: pluckIds(rows)}), reader.today) : []
+    rows.length > 0
+      ? scoreAgreements(await loadAgreementScoringData(deps.db, ability, {ids: pluckIds(rows)}), reader.today)
+      : []
   const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
   const total =
     list.total ?? (!place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter))
@@ -137,7 +144,11 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
 }
 
 const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageReader) => ({
-  waiting: await buildPendingReportsList(db, reader, canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read'),
+  waiting: await buildPendingReportsList(
+    db,
+    reader,
+    canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read',
+  ),
   earlier: await loadEarlierWorkCard(year, reader, async () =>
     (await listEarlierUnsignedAgreements(db, reader.ability, year)).map((row) => ({
       label: agreementTitle(row),
@@ -153,7 +164,8 @@ const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageReader)
  */
 async function listDraftOptions({db}: Deps, {ability, actor}: Caller) {
   const mayDraft = (level: AgreementLevel, unitId: string, officialId: string | null = null) =>
-    (officialId === null || isPersonalAgreementLevel(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})
+    (officialId === null || isPersonalAgreementLevel(level)) &&
+    can(ability, 'draft', 'Agreement', {unitId, level, officialId})
   const units = [...(await unitDirectory(db)).values()]
     .filter(({id, closedOn}) => closedOn === null && agreementLevels.some((level) => mayDraft(level, id)))
     .map(({id, label}) => ({value: id, label}))
@@ -184,7 +196,12 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     changes: await listAgreementChanges(db, row.id),
     deviations: await loadCascadeDeviations(db, row.id, reader.t),
     owners: await loadIndicatorOwnerNames(db, [...indicators, ...(draft?.indicators ?? [])]),
-    baselines: await loadIndicatorBaselines(db, row, [...indicators, ...(draft?.change ? draft.indicators : [])], reader),
+    baselines: await loadIndicatorBaselines(
+      db,
+      row,
+      [...indicators, ...(draft?.change ? draft.indicators : [])],
+      reader,
+    ),
     partyProblems: row.state === 'draft' ? await createAgreementPartyFinder(deps, db).problems(row) : [],
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await listPartySignatures(db, row.decisionId),
     papers: await listApprovalRequestsWithAccess(deps.db, reader.ability, agreementSubject, row.id),

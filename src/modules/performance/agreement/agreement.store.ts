@@ -1,23 +1,23 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  type RecordBatch,
+  columnMatchesSearch,
   entity,
   lockRow,
-  columnMatchesSearch,
   type Reader,
+  type RecordBatch,
   readBatch,
   readInBatches,
   visible,
   type Writer,
 } from '#core'
 import {conflict, readJson} from '#lib'
-import {leftService, unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {fiscalYearEndSql, leftService, unitNameOn} from '#modules/personnel'
 import {authoredRequestsCondition} from '#services/approvals'
 import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {agreementPath, agreementSubject, agreementTitle, type AgreementKey} from './agreement.ts'
+import {type AgreementKey, agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
@@ -51,7 +51,11 @@ export const selectAgreementsWithUnitName = (db: Reader) =>
 
 export type AgreementWithUnitName = AgreementTable & {unitName: string}
 
-export const findVisibleAgreement = (db: Reader, ability: Ability, id: string): Promise<AgreementWithUnitName | undefined> =>
+export const findVisibleAgreement = (
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<AgreementWithUnitName | undefined> =>
   selectAgreementsWithUnitName(db)
     .where('agreement.id', '=', id)
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
@@ -73,7 +77,11 @@ export type AgreementFilter = {
   text: string
 }
 
-const selectFilteredAgreements = (db: Reader, ability: Ability, {fiscalYear, framework, state, text}: AgreementFilter) => {
+const selectFilteredAgreements = (
+  db: Reader,
+  ability: Ability,
+  {fiscalYear, framework, state, text}: AgreementFilter,
+) => {
   let query = selectAgreementsWithUnitName(db)
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
@@ -81,7 +89,10 @@ const selectFilteredAgreements = (db: Reader, ability: Ability, {fiscalYear, fra
   query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
   if (!text) return query
   return query.where((where) =>
-    where.or([columnMatchesSearch(where.ref('unit.name'), text), columnMatchesSearch(where.ref('agreement.makerName'), text)]),
+    where.or([
+      columnMatchesSearch(where.ref('unit.name'), text),
+      columnMatchesSearch(where.ref('agreement.makerName'), text),
+    ]),
   )
 }
 
@@ -108,7 +119,11 @@ export async function countAgreements(db: Reader, ability: Ability, filter: Agre
 }
 
 /** The agreements of earlier years that still lack a signature. */
-export const listEarlierUnsignedAgreements = (db: Reader, ability: Ability, year: number): Promise<AgreementWithUnitName[]> =>
+export const listEarlierUnsignedAgreements = (
+  db: Reader,
+  ability: Ability,
+  year: number,
+): Promise<AgreementWithUnitName[]> =>
   selectAgreementsWithUnitName(db)
     .where('agreement.fiscalYear', '<', year)
     .where('agreement.state', 'in', ['draft', 'proposed', 'half-signed'])
@@ -133,7 +148,10 @@ export async function listAgreementYears(db: Reader, ability: Ability): Promise<
  * Checks that the unit or official has no agreement yet for this fiscal year and framework.
  * @throws Refusal conflict otherwise.
  */
-export async function assertNoDuplicateAgreement(db: Writer, {framework, fiscalYear, unitId, officialId}: AgreementKey): Promise<void> {
+export async function assertNoDuplicateAgreement(
+  db: Writer,
+  {framework, fiscalYear, unitId, officialId}: AgreementKey,
+): Promise<void> {
   // Lock the unit, so that two concurrent requests cannot both pass the duplicate check.
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
   const existing = await db

@@ -1,15 +1,15 @@
 import {canSome, type Reader} from '#core'
-import {maxTaskItems, type ReadTasks, loadTaskItems, type Task, type TaskItem} from '#services/tasks'
-import {dashboardPath} from '../dashboard/reading.ts'
-import {indicatorsPath, indicatorResultPath} from '../indicator/result.ts'
+import {loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskItem} from '#services/tasks'
+import {dashboardPath} from '../dashboard/year-context.ts'
+import {indicatorResultPath, indicatorsPath} from '../indicator/result.ts'
 import {
   agreementNames,
-  listResultsMissing,
+  countMissingResults,
+  countOverdueAgreementReports,
   listOverdueAgreementReports,
   listRecentOutdatedReports,
-  countOverdueAgreementReports,
   listReportsToVerify,
-  countMissingResults,
+  listResultsMissing,
 } from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {PartySignature} from '#services/approvals'
-import {getFrameworkVersion, agreementFrameworks, type AgreementLevel} from '../framework/framework.ts'
+import {type AgreementLevel, agreementFrameworks, getFrameworkVersion} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
@@ -34,7 +34,8 @@ export const isAgreementInForce = ({state}: Pick<AgreementTable, 'state'>): bool
   state === 'signed' || state === 'half-signed'
 
 /** Returns true if the receiving party is outside the province and does not use Mukda. */
-export const hasExternalReceiver = (row: AgreementTable) => getFrameworkVersion(row.framework, row.fiscalYear).receiver.side === 'outside'
+export const hasExternalReceiver = (row: AgreementTable) =>
+  getFrameworkVersion(row.framework, row.fiscalYear).receiver.side === 'outside'
 
 const tones = {
   draft: 'neutral',
@@ -77,7 +78,10 @@ export function getAgreementSigners({officialId}: AgreementKey, sides: readonly 
  * Returns a short name for the party that makes an agreement: the unit for an office, the unit and its head for a
  * group, and otherwise the person.
  */
-export function formatAgreementMakerName(row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>, unit?: string): string {
+export function formatAgreementMakerName(
+  row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>,
+  unit?: string,
+): string {
   if (unit === undefined || row.level === 'person') return row.makerName
   return row.officialId === null ? unit : `${unit} (${row.makerName})`
 }

@@ -1,16 +1,16 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
-import {formModel, type PageReader, type PersonalReader, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, formModel, type PageReader, type PersonalReader, pageHead, withQuery} from '#web'
 import {scoreNotes} from '../dashboard/indicator-row.ts'
-import {agreementTabs} from '../dashboard/reading.ts'
-import type {ScoredAgreement} from '../dashboard/standing.ts'
+import type {ScoredAgreement} from '../dashboard/scoring.ts'
+import {agreementTabs} from '../dashboard/year-context.ts'
 import {formatScore} from '../decimal.ts'
-import {frameworkName, agreementFrameworks} from '../framework/framework.ts'
+import {agreementFrameworks, frameworkName} from '../framework/framework.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
 import {formatWeightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, AgreementWithUnitName} from './agreement.store.ts'
-import {agreementPath, agreementsPath, renewalPath, agreementStatusBadge} from './agreement.ts'
+import {agreementPath, agreementStatusBadge, agreementsPath, renewalPath} from './agreement.ts'
 
 export const agreementFilterStates = [
   'draft',

@@ -1,12 +1,12 @@
 // The columns by which the agreements of a year can be sorted and counted.
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
-import {splitRowsIntoBatches, type ListSource} from '#services/lists'
+import {type ListSource, splitRowsIntoBatches} from '#services/lists'
 import type {PageReader} from '#web'
-import {scoreAgreements} from '../dashboard/standing.ts'
+import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {type AgreementFilter, searchAgreements, type AgreementWithUnitName} from './agreement.store.ts'
+import {type AgreementFilter, type AgreementWithUnitName, searchAgreements} from './agreement.store.ts'
 import {agreementFilterStates} from './agreements.page.ts'
 
 /** `latestScore` is calculated only when the list is sorted by it. */
@@ -17,7 +17,10 @@ export function agreementsSource(db: Reader, reader: PageReader, filter: Agreeme
   async function withScores(rows: AgreementWithUnitName[]): Promise<Row[]> {
     const scores = new Map<string, number | null>()
     for (const batch of splitRowsIntoBatches(rows, 500))
-      for (const {agreement, score} of scoreAgreements(await loadAgreementScoringData(db, ability, {ids: pluckIds(batch)}), today))
+      for (const {agreement, score} of scoreAgreements(
+        await loadAgreementScoringData(db, ability, {ids: pluckIds(batch)}),
+        today,
+      ))
         scores.set(agreement.id, score)
     return rows.map((row) => ({...row, latestScore: scores.get(row.id) ?? null}))
   }
@@ -35,7 +38,8 @@ export function agreementsSource(db: Reader, reader: PageReader, filter: Agreeme
         name: 'state',
         label: t('agreement.field.state'),
         value: (row) => row.state,
-        valueLabel: (state) => (agreementFilterStates.some((each) => each === state) ? t(`agreement.state.${state}`) : state),
+        valueLabel: (state) =>
+          agreementFilterStates.some((each) => each === state) ? t(`agreement.state.${state}`) : state,
         order: agreementFilterStates,
       },
       {

@@ -3,7 +3,13 @@ import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
 import {correctEarlierApproval, submitForApproval, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type ScannedPaper, type PaperAct, type PaperRecordTable, withdrawSignatures} from '#services/from-paper'
+import {
+  markFromPaper,
+  type PaperAct,
+  type PaperRecordTable,
+  type ScannedPaper,
+  withdrawSignatures,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
@@ -11,14 +17,14 @@ import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementSubject, agreementChangePaperAct, hasExternalReceiver} from './agreement.ts'
-import {agreementChanges, listAgreementChanges, findOpenAgreementChange} from './change.store.ts'
-import {compareAgreementEditions, getEditionAfterChange, buildAgreementEdition} from './change.ts'
+import {agreementChangePaperAct, agreementMatter, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {agreementChanges, findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
+import {buildAgreementEdition, compareAgreementEditions, getEditionAfterChange} from './change.ts'
 import {canManageAgreementPaperRecord} from './from-paper.actions.ts'
 import {chooseAgreementSigningRoute} from './parties.ts'
 import {undoAgreementChange} from './signed-change.actions.ts'
-import {recordMakerPaperSignature, loadReceiverSigningPolicy} from './signer.actions.ts'
-import {validateAgreementComplete, recordOutsideSignature} from './signing.actions.ts'
+import {loadReceiverSigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
+import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
  * The input for a change signed on paper. `doneOn` and `signer` are the receiving party's signature date and name.
@@ -42,7 +48,12 @@ async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: Agre
 /**
  * Validates that an agreement's versions stay in date order. `days` pairs each form field with the date entered in it.
  */
-async function validateEditionDateOrder(db: Reader, row: AgreementTable, change: AgreementChangeTable, days: [string, Day][]) {
+async function validateEditionDateOrder(
+  db: Reader,
+  row: AgreementTable,
+  change: AgreementChangeTable,
+  days: [string, Day][],
+) {
   const {previous, next} = await neighbouringDays(db, row, change)
   return days.flatMap(([field, day]) => [
     ...(previous && day < previous ? [problemAt(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
@@ -51,17 +62,31 @@ async function validateEditionDateOrder(db: Reader, row: AgreementTable, change:
 }
 
 /** Puts the drafted change into effect with the dates of its signatures. @throws Refusal invalid, conflict */
-export async function recordAgreementChangeFromPaper(tx: Tx, deps: Deps, id: string, input: SignedChange): Promise<void> {
+export async function recordAgreementChangeFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: SignedChange,
+): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   const change = await findOpenAgreementChange(tx.db, id)
   if (change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   const after = getEditionAfterChange(change)
-  if (compareAgreementEditions(buildAgreementEdition(row, await listAgreementIndicators(tx.db, id)), after, translator('th')).length === 0)
+  if (
+    compareAgreementEditions(
+      buildAgreementEdition(row, await listAgreementIndicators(tx.db, id)),
+      after,
+      translator('th'),
+    ).length === 0
+  )
     throw conflict('agreement.problem.unchanged')
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
   const days: [string, Day][] = [['doneOn', input.doneOn]]
   if (input.makerSignedOn) days.push(['makerSignedOn', input.makerSignedOn])
-  const problems = [...validateAgreementComplete(row, after), ...(await validateEditionDateOrder(tx.db, row, change, days))]
+  const problems = [
+    ...validateAgreementComplete(row, after),
+    ...(await validateEditionDateOrder(tx.db, row, change, days)),
+  ]
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
   await recordMakerPaperSignature(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
@@ -104,7 +129,9 @@ export const agreementChangeOnPaperHandler: PaperAct = {
       await withdrawSignatures(tx, entry)
       await recordMakerPaperSignature(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
     }
-    await agreementChanges.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {unitId: row.unitId})
+    await agreementChanges.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {
+      unitId: row.unitId,
+    })
     const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
     await correctEarlierApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
     if (change.edition === row.edition)

@@ -4,7 +4,7 @@ import type {AgreementScale} from '../framework/framework.ts'
 import {lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {parsePeriodTargets, serialisePeriodTargets, parseYearlyTargets} from '../indicator/measurement.ts'
+import {parsePeriodTargets, parseYearlyTargets, serialisePeriodTargets} from '../indicator/measurement.ts'
 import {convertTargetsToScale} from '../indicator/score.ts'
 import {listPeriodsWithData} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
@@ -35,7 +35,6 @@ export async function withdrawAgreementChange(tx: Tx, id: string, {version}: {ve
   assertUnchanged(change, version)
   await agreementChanges.change(tx, change, {state: 'withdrawn'}, 'change-withdrawn', {unitId: row.unitId})
 }
-
 
 /**
  * Sets the parties, scale and periods of a draft agreement or of a draft change. A new scale converts the targets,
@@ -69,7 +68,12 @@ const pickPartyFields = ({makerName, makerPost, receiverName, receiverPost}: Agr
 })
 
 /** Returns an indicator with its targets converted to the new scale, and without the targets of removed periods. */
-export function adaptIndicatorToTerms(row: IndicatorTable, from: AgreementScale, to: AgreementScale, periods: readonly number[]): IndicatorTable {
+export function adaptIndicatorToTerms(
+  row: IndicatorTable,
+  from: AgreementScale,
+  to: AgreementScale,
+  periods: readonly number[],
+): IndicatorTable {
   const converted = (targets: number[]) => (from === to ? targets : convertTargetsToScale(targets, from, to))
   const {prorated, own} = parsePeriodTargets(row)
   const remaining = Object.entries(own).filter(([period]) => periods.includes(Number(period)))

@@ -5,7 +5,13 @@ import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {fractionText, periodTargetsText, rollUpText, parseYearlyTargets, withMeasurementDefaults} from '../indicator/measurement.ts'
+import {
+  fractionText,
+  parseYearlyTargets,
+  periodTargetsText,
+  rollUpText,
+  withMeasurementDefaults,
+} from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {parseAgreementPeriods} from './agreement.ts'
 import {agreementEditionSchema} from './agreement-edition.schema.ts'
@@ -19,7 +25,10 @@ export const readAgreementEdition = frozenJsonReader(
   agreementEditionSchema,
 ) as ReadAgreementEdition
 
-export const buildAgreementEdition = (row: Pick<AgreementTable, 'scale' | 'periods'>, indicators: IndicatorTable[]): AgreementEdition => ({
+export const buildAgreementEdition = (
+  row: Pick<AgreementTable, 'scale' | 'periods'>,
+  indicators: IndicatorTable[],
+): AgreementEdition => ({
   scale: row.scale,
   periods: parseAgreementPeriods(row),
   indicators,
@@ -34,8 +43,10 @@ export const getEditionAfterChange = ({newEdition}: Pick<AgreementChangeTable, '
   parseEdition(newEdition)
 
 /** Returns the version of the agreement that was in force before this change was signed. */
-export const getEditionBeforeChange = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
-  parseEdition(oldEdition ?? newEdition)
+export const getEditionBeforeChange = ({
+  oldEdition,
+  newEdition,
+}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) => parseEdition(oldEdition ?? newEdition)
 
 /**
  * Formats an indicator's targets for display, such as `70 / 75 / 80`, or returns the label for a yes-or-no indicator.
@@ -65,14 +76,19 @@ export type AgreementDifference = {
 }
 
 /** Lists the differences between two versions of an agreement: first in scale and periods, then in each indicator. */
-export const compareAgreementEditions = (before: AgreementEdition, after: AgreementEdition, t: Translate): AgreementDifference[] => [
+export const compareAgreementEditions = (
+  before: AgreementEdition,
+  after: AgreementEdition,
+  t: Translate,
+): AgreementDifference[] => [
   ...compareTerms(before, after, t),
   ...compareIndicators(before.indicators, after.indicators, t),
 ]
 
 function compareTerms(before: AgreementEdition, after: AgreementEdition, t: Translate): AgreementDifference[] {
   const scaleLabel = ({scale}: AgreementEdition) => t(`agreement.scale.${scale}`)
-  const periodsLabel = ({periods}: AgreementEdition) => periods.map((months) => t('agreement.months', {months})).join(', ')
+  const periodsLabel = ({periods}: AgreementEdition) =>
+    periods.map((months) => t('agreement.months', {months})).join(', ')
   const fields = [
     {label: t('agreement.field.scale'), before: scaleLabel(before), after: scaleLabel(after)},
     {label: t('agreement.field.periods'), before: periodsLabel(before), after: periodsLabel(after)},

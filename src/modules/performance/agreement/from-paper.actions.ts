@@ -2,29 +2,45 @@
 
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {correctEarlierApproval, submitForApproval, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
+import {
+  correctEarlierApproval,
+  submitForApproval,
+  type TextCorrection,
+  withdrawEarlierApproval,
+} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type ScannedPaper, type PaperAct, listPaperEntries, withdrawSignatures} from '#services/from-paper'
+import {
+  listPaperEntries,
+  markFromPaper,
+  type PaperAct,
+  type ScannedPaper,
+  withdrawSignatures,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
-import {syncReportsWithPeriods} from '../report/owed.actions.ts'
 import {deleteAgreementReport, listAgreementReports} from '../report/report.store.ts'
+import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
 import {agreementMatter, agreementPath, agreementSubject, hasExternalReceiver} from './agreement.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
-import {createAgreementPartyFinder, chooseAgreementSigningRoute} from './parties.ts'
+import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {rescoreAgreementResults} from './signed-change.actions.ts'
-import {recordMakerPaperSignature, loadReceiverSigningPolicy} from './signer.actions.ts'
-import {validateAgreementComplete, recordOutsideSignature} from './signing.actions.ts'
+import {loadReceiverSigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
+import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
  * The input for an agreement signed on paper. `doneOn` and `signer` are the signature date and name of the receiving
  * party, which signs last.
  */
-type SignedAgreementInput = ScannedPaper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
+type SignedAgreementInput = ScannedPaper & {
+  signer: string
+  signerPost: string | null
+  makerSignedOn: Day | null
+  version: number
+}
 
 /**
  * Validates an agreement's terms and recalculates its scores, because results may have been entered against mistyped
@@ -51,14 +67,22 @@ const isUsed = async (db: Reader, id: string): Promise<boolean> =>
  * Records a draft agreement as signed on paper by both parties.
  * @throws Refusal invalid, listing everything that is missing; conflict unless the agreement is a draft.
  */
-export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: SignedAgreementInput): Promise<void> {
+export async function recordSignedAgreement(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: SignedAgreementInput,
+): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
   await validateTermsAndRescore(tx, {...row, receiverName: input.signer})
   await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
   await recordMakerPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn')
-  const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {maker: maker.doneOn, receiver: input.doneOn})
+  const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {
+    maker: maker.doneOn,
+    receiver: input.doneOn,
+  })
   if (problems.length > 0) throw invalid(problems)
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
@@ -142,6 +166,10 @@ export const agreementCorrection: TextCorrection = {
     const row = await agreements.locked(tx, id, null)
     await validateTermsAndRescore(tx, row)
     await syncReportsWithPeriods(tx, row)
-    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, id, {on: row.signedOn ?? tx.today, reason, isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, id, {
+      on: row.signedOn ?? tx.today,
+      reason,
+      isSamePaper: true,
+    })
   },
 }

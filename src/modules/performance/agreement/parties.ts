@@ -2,13 +2,26 @@
 // signing route.
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
-import {pluckIds, type Problem} from '#lib'
-import {type UnitDirectory, findDepartureDate, loadUnitDirectoryOnDate, findExpectedLeaverIds, findOfficialsByName, loadServiceTimelines} from '#modules/personnel'
-import {loadOfficeNames, listEligibleSigners, formatOfficePosition, type RouteTemplate, signatureLines} from '#services/approvals'
+import {type Problem, pluckIds} from '#lib'
+import {
+  findDepartureDate,
+  findExpectedLeaverIds,
+  findOfficialsByName,
+  loadServiceTimelines,
+  loadUnitDirectoryOnDate,
+  type UnitDirectory,
+} from '#modules/personnel'
+import {
+  formatOfficePosition,
+  listEligibleSigners,
+  loadOfficeNames,
+  type RouteTemplate,
+  signatureLines,
+} from '#services/approvals'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
-import {agreementMatter, type AgreementKey} from './agreement.ts'
+import {type AgreementKey, agreementMatter} from './agreement.ts'
 
 const headRoles = ['unit-head', 'head-of-office'] as const
 
@@ -35,9 +48,14 @@ const listSignatories = (deps: Deps, db: Reader, unitId: string, office: Office,
  * Returns the roles that can sign for a party. The list is empty for an official who makes their own agreement, and for
  * a receiving party above the province.
  */
-function listPartyRoles({framework, fiscalYear, level, officialId}: AgreementKey, party: AgreementParty): readonly Office[] {
+function listPartyRoles(
+  {framework, fiscalYear, level, officialId}: AgreementKey,
+  party: AgreementParty,
+): readonly Office[] {
   if (party === 'maker') return officialId ? [] : level === 'province' ? ['governor'] : headRoles
-  return ({outside: [], governor: ['governor'], head: headRoles} as const)[getFrameworkVersion(framework, fiscalYear).receiver.side]
+  return ({outside: [], governor: ['governor'], head: headRoles} as const)[
+    getFrameworkVersion(framework, fiscalYear).receiver.side
+  ]
 }
 
 /**
@@ -72,7 +90,12 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
       }))
   }
 
-  async function holdersOn(side: AgreementKey, party: AgreementParty, days: Day[], offices = listPartyRoles(side, party)) {
+  async function holdersOn(
+    side: AgreementKey,
+    party: AgreementParty,
+    days: Day[],
+    offices = listPartyRoles(side, party),
+  ) {
     const all = []
     for (const day of days)
       for (const office of offices) {
@@ -100,7 +123,10 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
     const holder =
       able.find(({capacity}) => capacity === 'holder') ?? able.find(({capacity}) => capacity !== 'delegated')
     return (
-      holder ?? {name: '', post: party === 'maker' ? '' : getFrameworkVersion(side.framework, side.fiscalYear).receiver.post}
+      holder ?? {
+        name: '',
+        post: party === 'maker' ? '' : getFrameworkVersion(side.framework, side.fiscalYear).receiver.post,
+      }
     )
   }
 
@@ -180,7 +206,11 @@ const signatureStep = (office: Office) => ({office, kind: 'signature' as const})
  * signature is not a step in any route.
  */
 export const agreementSigningRoutes: [RouteTemplate, ...RouteTemplate[]] = [
-  {id: 'unit-head-governor', label: 'agreement.route.governor', steps: [signatureStep('unit-head'), signatureStep('governor')]},
+  {
+    id: 'unit-head-governor',
+    label: 'agreement.route.governor',
+    steps: [signatureStep('unit-head'), signatureStep('governor')],
+  },
   {
     id: 'head-of-office-governor',
     label: 'agreement.route.governor',

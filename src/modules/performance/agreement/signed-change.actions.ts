@@ -3,17 +3,17 @@
 import type {Tx} from '#core'
 import type {Day} from '#thai'
 import {assertResultTypesUnchanged} from '../indicator/indicator.actions.ts'
-import {listAgreementIndicators, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
+import {insertIndicators, listAgreementIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
 import {getTargetsForPeriod} from '../indicator/measurement.ts'
 import {indicatorResultWriter, listAgreementResults} from '../indicator/result.store.ts'
 import {calculateIndicatorScore} from '../indicator/score.ts'
-import {syncReportsWithPeriods} from '../report/owed.actions.ts'
 import {listPeriodsWithData} from '../report/report.store.ts'
+import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementChanges} from './change.store.ts'
-import {type AgreementEdition, getEditionAfterChange, getEditionBeforeChange, buildAgreementEdition} from './change.ts'
+import {type AgreementEdition, buildAgreementEdition, getEditionAfterChange, getEditionBeforeChange} from './change.ts'
 
 /**
  * Applies a signed change to the agreement's indicators. Dropped indicators get a weight of zero and keep their
@@ -83,7 +83,11 @@ async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], ag
   )
 }
 
-export async function rescoreAgreementResults(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
+export async function rescoreAgreementResults(
+  tx: Tx,
+  {id, scale}: AgreementTable,
+  indicators: readonly IndicatorTable[],
+) {
   const known = new Map(indicators.map((each) => [each.id, each]))
   for (const result of await listAgreementResults(tx.db, id)) {
     const indicator = known.get(result.indicatorId)

@@ -3,18 +3,18 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {createApprovalAuthority, buildOfficeAuthority} from '#services/approvals'
+import {buildOfficeAuthority, createApprovalAuthority} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  type PaperActTarget,
-  identifySigner,
-  noteSignature,
-  type PersonIdentity,
-  type SigningPolicy,
-  listPaperEntries,
-  type DocumentInterests,
-  type RecordingContext,
   buildRecordingContext,
+  type DocumentInterests,
+  identifySigner,
+  listPaperEntries,
+  noteSignature,
+  type PaperActTarget,
+  type PersonIdentity,
+  type RecordingContext,
+  type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
@@ -30,7 +30,9 @@ const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-
 
 async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
   const row = orNotFound(await agreementById(db, id))
-  const makers: PersonIdentity[] = row.officialId ? await listOfficialIdsAndNames(db, [row.officialId]) : [{name: row.makerName}]
+  const makers: PersonIdentity[] = row.officialId
+    ? await listOfficialIdsAndNames(db, [row.officialId])
+    : [{name: row.makerName}]
   return {...row, makers}
 }
 
@@ -43,7 +45,10 @@ export async function loadAgreementInterests(typing: RecordingContext, id: strin
   return hasExternalReceiver(row) ? {} : {concerned: row.makers}
 }
 
-export async function loadReceiverSigningPolicy(typing: RecordingContext, {subjectId}: PaperActTarget): Promise<SigningPolicy> {
+export async function loadReceiverSigningPolicy(
+  typing: RecordingContext,
+  {subjectId}: PaperActTarget,
+): Promise<SigningPolicy> {
   const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const {side} = getFrameworkVersion(framework, fiscalYear).receiver
   // The governor can also sign, as the receiving party of a unit head's own agreement.
@@ -57,7 +62,10 @@ export async function loadReceiverSigningPolicy(typing: RecordingContext, {subje
 }
 
 /** Returns who may sign on paper as an agreement's responsible party. The same person signs its reports. */
-export async function loadMakerSigningPolicy(typing: RecordingContext, {subjectId}: PaperActTarget): Promise<SigningPolicy> {
+export async function loadMakerSigningPolicy(
+  typing: RecordingContext,
+  {subjectId}: PaperActTarget,
+): Promise<SigningPolicy> {
   const {level, unitId, officialId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const power = officialId
     ? {holders: async () => makers.map((each) => ({...each, id: officialId}))}
@@ -95,13 +103,18 @@ type ReceiverSignature = {receiverName: string; signedOn: Day}
  * of the agreement.
  * @throws Refusal invalid.
  */
-export async function recordReceiverPaperSignature(tx: Tx, deps: Deps, row: AgreementTable, partId: string, input: ReceiverSignature) {
+export async function recordReceiverPaperSignature(
+  tx: Tx,
+  deps: Deps,
+  row: AgreementTable,
+  partId: string,
+  input: ReceiverSignature,
+) {
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
 }
-
 
 type Signature = {receiverName: string | null; signedOn: Day; reason: string}
 
@@ -110,7 +123,8 @@ type Signature = {receiverName: string | null; signedOn: Day; reason: string}
  * @throws Refusal conflict if it has none, or if it was recorded from paper.
  */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
-  if (!hasExternalReceiver(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
+  if (!hasExternalReceiver(row) || (change ?? row).state !== 'signed')
+    throw conflict('agreement.outsideCorrection.none')
   const marks = await listPaperEntries(db, {subject: agreementSubject, id: row.id})
   if (marks.some(({act, partId}) => (change ? partId === change.id : act === 'agreement-signed')))
     throw conflict('agreement.outsideCorrection.onPaper')
@@ -134,7 +148,11 @@ export const agreementSignatureCorrection = agreements.correction({
     await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
     await recordReceiverPaperSignature(tx, deps, row, row.id, input)
     const latest = (await listAgreementChanges(tx.db, row.id)).find(({state}) => state === 'signed')
-    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: latest?.signedOn ?? signedOn, reason, isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
+      on: latest?.signedOn ?? signedOn,
+      reason,
+      isSamePaper: true,
+    })
   },
 })
 
@@ -147,10 +165,17 @@ export const changeSignatureCorrection = agreementChanges.correction({
   async apply(tx, change, input: Signature, {deps, parent: row}) {
     await requireOutsideSignature(tx.db, row, change)
     const signedOn = getFullySignedDate(tx, change.makerSignedOn, input.signedOn)
-    await agreementChanges.change(tx, change, {signedOn}, 'signature-corrected', {unitId: row.unitId, reason: input.reason})
+    await agreementChanges.change(tx, change, {signedOn}, 'signature-corrected', {
+      unitId: row.unitId,
+      reason: input.reason,
+    })
     const receiverName = input.receiverName ?? (await findAgreementPaperSigner(tx.db, row.id, change.id))
     if (receiverName) await recordReceiverPaperSignature(tx, deps, row, change.id, {...input, receiverName})
     if (change.edition === row.edition)
-      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: signedOn, reason: input.reason, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
+        on: signedOn,
+        reason: input.reason,
+        isSamePaper: true,
+      })
   },
 })

@@ -2,7 +2,13 @@
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
-import {listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting, listPartySignatures} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  listPartySignatures,
+  listRecordDecisions,
+  submitForApproval,
+} from '#services/approvals'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
@@ -10,16 +16,21 @@ import {assertResultTypesUnchanged} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {validateIndicatorsForSigning} from '../indicator/indicator.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
-import {syncReportsWithPeriods} from '../report/owed.actions.ts'
 import {deleteAgreementReport, listAgreementReports} from '../report/report.store.ts'
+import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementMatter, agreementSubject} from './agreement.ts'
-import {agreementChanges, listAgreementChanges, findOpenAgreementChange} from './change.store.ts'
-import {compareAgreementEditions, type AgreementEdition, getEditionAfterChange, buildAgreementEdition} from './change.ts'
-import {type AgreementParty, createAgreementPartyFinder, chooseAgreementSigningRoute} from './parties.ts'
+import {agreementChanges, findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
+import {
+  type AgreementEdition,
+  buildAgreementEdition,
+  compareAgreementEditions,
+  getEditionAfterChange,
+} from './change.ts'
+import {type AgreementParty, chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {applySignedAgreementChange, undoAgreementChange} from './signed-change.actions.ts'
-import {recordMakerPaperSignature, recordReceiverPaperSignature, getFullySignedDate} from './signer.actions.ts'
+import {getFullySignedDate, recordMakerPaperSignature, recordReceiverPaperSignature} from './signer.actions.ts'
 
 const thai = translator('th')
 
@@ -38,7 +49,8 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   const change = row.state === 'draft' ? null : await findOpenAgreementChange(tx.db, id)
   if (row.state !== 'draft' && change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   const now = buildAgreementEdition(row, await listAgreementIndicators(tx.db, id))
-  if (change && compareAgreementEditions(now, getEditionAfterChange(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
+  if (change && compareAgreementEditions(now, getEditionAfterChange(change), thai).length === 0)
+    throw conflict('agreement.problem.unchanged')
   if (change) await assertResultTypesUnchanged(tx.db, id, getEditionAfterChange(change).indicators)
   const finder = createAgreementPartyFinder(deps, tx.db)
   const parties = change ? {} : await finder.newNames(row)
@@ -105,7 +117,13 @@ export async function finishAgreementApproval(tx: Tx, id: string, ended: Approva
  * Checks that both named parties were in office on their signature dates.
  * @throws Refusal conflict if a party had already left or had not yet taken office.
  */
-async function requireInOffice(tx: Tx, deps: Deps, row: AgreementTable, decisionId: string, days: Record<AgreementParty, Day>) {
+async function requireInOffice(
+  tx: Tx,
+  deps: Deps,
+  row: AgreementTable,
+  decisionId: string,
+  days: Record<AgreementParty, Day>,
+) {
   const finder = createAgreementPartyFinder(deps, tx.db)
   for (const side of ['maker', 'receiver'] as const) {
     const isIncoming = await finder.isIncoming(row, side, days[side])
@@ -173,7 +191,12 @@ async function buildSignedColumns(tx: Tx, row: AgreementTable, {decisionId, on}:
   return {state: 'signed' as const, makerSignedOn, receiverSignedOn: on, signedOn}
 }
 
-async function finishChangeApproval(tx: Tx, row: AgreementTable, change: AgreementChangeTable, ended: ApprovalResult): Promise<void> {
+async function finishChangeApproval(
+  tx: Tx,
+  row: AgreementTable,
+  change: AgreementChangeTable,
+  ended: ApprovalResult,
+): Promise<void> {
   const {decisionId, on} = ended
   const payload = {unitId: row.unitId, after: {day: on}}
   if (ended.state !== 'approved')

@@ -3,7 +3,13 @@
 import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {paperApprovalFields, decisionPath, proposedOnField, requestDocumentName, withTextCorrection} from '#services/approvals'
+import {
+  decisionPath,
+  paperApprovalFields,
+  proposedOnField,
+  requestDocumentName,
+  withTextCorrection,
+} from '#services/approvals'
 import {draftCallout} from '#services/documents'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
@@ -18,15 +24,21 @@ import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {agreementTermsFields} from './agreement.fields.ts'
 import type {AgreementWithUnitName} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, agreementChangePaperAct, parseAgreementPeriods} from './agreement.ts'
+import {
+  agreementChangePaperAct,
+  agreementMatter,
+  agreementPath,
+  agreementSubject,
+  parseAgreementPeriods,
+} from './agreement.ts'
 import {buildAgreementCrumbs} from './agreement-crumbs.ts'
-import {loadAgreementForAction, loadAgreementWithDraft} from './agreement-of.routes.ts'
 import {beginAgreementChange, setAgreementTerms, withdrawAgreementChange} from './change.actions.ts'
-import {listAgreementChanges, findOpenAgreementChange} from './change.store.ts'
+import {findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
 import {recordAgreementChangeFromPaper} from './change-from-paper.actions.ts'
 import {mayRewordAgreement} from './clauses.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
-import {changeSignatureCorrection, requireOutsideSignature, agreementSignatureCorrection} from './signer.actions.ts'
+import {loadAgreementForAction, loadAgreementWithDraft} from './load-agreement.routes.ts'
+import {agreementSignatureCorrection, changeSignatureCorrection, requireOutsideSignature} from './signer.actions.ts'
 import {proposeAgreement, recordCheckedOutsideSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
@@ -88,7 +100,8 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     adapt: (row, ctx) => (isSubmittedForAnother(row, ctx) ? {} : {signedOn: null, scan: null}),
     version: (row) => row.version,
     page: async (row, t, ctx) => ({
-      ...(row.officialId !== null && translateFormTexts(isSubmittedForAnother(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
+      ...(row.officialId !== null &&
+        translateFormTexts(isSubmittedForAnother(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
       callout: await withDeviations(
         deps,
         row,

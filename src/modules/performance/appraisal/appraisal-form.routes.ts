@@ -4,12 +4,12 @@ import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {fullName} from '#thai'
 import {
+  buildTranslatedOptions,
   type Ctx,
   correctionReason,
   field,
   formGroup,
   idParam,
-  buildTranslatedOptions,
   type Routes,
   withdrawalButton,
   withdrawalForm,
@@ -19,27 +19,33 @@ import {
   acknowledgeAppraisal,
   developmentWithdrawal,
   fileAppraisalGrievance,
-  grievanceWithdrawal,
   grievanceOutcomeWithdrawal,
+  grievanceWithdrawal,
   planDevelopment,
+  recordAcknowledgementOnPaper,
   recordGrievanceOutcome,
   recordReviewOnPaper,
-  recordAcknowledgementOnPaper,
-  reviewAppraisal,
   revertAppraisalStep,
+  reviewAppraisal,
 } from './appraisal.actions.ts'
 import {
-  validateAppraisalReview,
+  appraisalReviewFields,
   developmentFields,
   grievanceFields,
   grievanceOutcomeFields,
-  appraisalReviewFields,
-  reviewOnPaperFields,
   paperAcknowledgementFields,
+  reviewOnPaperFields,
+  validateAppraisalReview,
 } from './appraisal.fields.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
-import {type AppraisalRow, listAppraisalGrievances, findVisibleAppraisal} from './appraisal.store.ts'
-import {appraisalSubject, appraisalFormPath, grievanceSubject, reversibleSteps, listReversibleAppraisalSteps} from './appraisal.ts'
+import {type AppraisalRow, findVisibleAppraisal, listAppraisalGrievances} from './appraisal.store.ts'
+import {
+  appraisalFormPath,
+  appraisalSubject,
+  grievanceSubject,
+  listReversibleAppraisalSteps,
+  reversibleSteps,
+} from './appraisal.ts'
 import {appraisalForms} from './records.store.ts'
 import {formatAppraisalScore} from './share-card.page.ts'
 
@@ -53,7 +59,11 @@ const requirePermissionOptions = (action: Action<'Appraisal'>) => ({
   requireOpen(row: AppraisalRow, ctx: Ctx) {
     if (!can(ctx.state.caller.ability, action, appraisalSubject, row)) throw forbidden()
   },
-  lead: (row: AppraisalRow) => ({name: fullName(row), score: formatAppraisalScore(row.score) ?? '-', grade: row.grade ?? '-'}),
+  lead: (row: AppraisalRow) => ({
+    name: fullName(row),
+    score: formatAppraisalScore(row.score) ?? '-',
+    grade: row.grade ?? '-',
+  }),
 })
 
 export function appraisalFormRoutes(router: Routes, deps: Deps): void {
@@ -153,7 +163,9 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
       step: field.radios(reversibleSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
       reason: correctionReason,
     },
-    widgets: (row, t) => ({step: {options: buildTranslatedOptions(listReversibleAppraisalSteps(row), 'appraisal.correction.step', t)}}),
+    widgets: (row, t) => ({
+      step: {options: buildTranslatedOptions(listReversibleAppraisalSteps(row), 'appraisal.correction.step', t)},
+    }),
     version: (row) => row.version,
     async follows(db, {id, ability}, t) {
       const {state, score, toldOn} = await appraisalForms.require(db, ability, id, 'edit')

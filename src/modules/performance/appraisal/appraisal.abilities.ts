@@ -1,6 +1,6 @@
 import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
-import {excludeFormerUnitRecords, getServingOfficialId} from '../ties.store.ts'
-import type {AppraisalState, AppraisalRoundState} from './tables.ts'
+import {excludeFormerUnitRecords, getServingOfficialId} from '../actor-links.store.ts'
+import type {AppraisalRoundState, AppraisalState} from './tables.ts'
 
 const publicStates: AppraisalRoundState[] = ['announced', 'open', 'told', 'destroyed']
 const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told', 'acknowledged']

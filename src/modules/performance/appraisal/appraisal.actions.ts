@@ -6,13 +6,31 @@ import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
 import {isOwnFile, recordSuperiorSignature} from '#modules/personnel'
 import {countObjectedAppraisals, hasUndecidedListObjection} from '../calibration/screening/index.ts'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
-import {roundById, appraisalRounds} from '../round/round.store.ts'
-import type {AppraisalDevelopmentInput, GrievanceInput, GrievanceOutcomeInput, AppraisalReviewInput, ReviewOnPaper, PaperAcknowledgementInput} from './appraisal.fields.ts'
-import {deleteAppraisalReviews, listAppraisalShares, hasUnreleasedResults, markReviewedResultsReleased} from './appraisal.store.ts'
-import {appraisalSubject, type ReversibleStep, listReversibleAppraisalSteps} from './appraisal.ts'
+import {appraisalRounds, roundById} from '../round/round.store.ts'
+import type {
+  AppraisalDevelopmentInput,
+  AppraisalReviewInput,
+  GrievanceInput,
+  GrievanceOutcomeInput,
+  PaperAcknowledgementInput,
+  ReviewOnPaper,
+} from './appraisal.fields.ts'
+import {
+  deleteAppraisalReviews,
+  hasUnreleasedResults,
+  listAppraisalShares,
+  markReviewedResultsReleased,
+} from './appraisal.store.ts'
+import {appraisalSubject, listReversibleAppraisalSteps, type ReversibleStep} from './appraisal.ts'
 import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from './file-results.actions.ts'
-import {loadHierarchyWithSuccessors} from './house.store.ts'
-import {appraisalDevelopments, appraisalForms, appraisalGrievances, appraisalResultEntity, appraisalReviews} from './records.store.ts'
+import {loadHierarchyWithSuccessors} from './hierarchy.store.ts'
+import {
+  appraisalDevelopments,
+  appraisalForms,
+  appraisalGrievances,
+  appraisalResultEntity,
+  appraisalReviews,
+} from './records.store.ts'
 import {resetAppraisalScores} from './share.actions.ts'
 import {resolvePendingStepSuperiors} from './succession.actions.ts'
 import type {AppraisalTable} from './tables.ts'
@@ -53,7 +71,11 @@ export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input:
   if (round && last) {
     // Attribute the review to the superior in office on its date, even if the appraisal has since passed to a
     // successor.
-    const places = resolvePendingStepSuperiors(await loadHierarchyWithSuccessors(tx.db, form.unitId, round, input.on), form, last)
+    const places = resolvePendingStepSuperiors(
+      await loadHierarchyWithSuccessors(tx.db, form.unitId, round, input.on),
+      form,
+      last,
+    )
     if (hasChangedFields(form, places)) {
       await appraisalForms.update(tx, form, places)
       form = await appraisalForms.locked(tx, id, null)
@@ -112,7 +134,11 @@ export async function acknowledgeAppraisal(tx: Tx, id: string, version: number):
  * Records that the official signed the printed result, or refused to, and who witnessed the refusal. @throws Refusal
  * invalid at `on`
  */
-export async function recordAcknowledgementOnPaper(tx: Tx, id: string, input: PaperAcknowledgementInput): Promise<void> {
+export async function recordAcknowledgementOnPaper(
+  tx: Tx,
+  id: string,
+  input: PaperAcknowledgementInput,
+): Promise<void> {
   const form = await lockAppraisal(tx, id, 'witness', input.version)
   const {signed, on, witness, reason} = input
   if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
@@ -149,7 +175,12 @@ export async function fileAppraisalGrievance(tx: Tx, id: string, input: Grievanc
 }
 
 /** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
-export async function recordGrievanceOutcome(tx: Tx, id: string, grievanceId: string, input: GrievanceOutcomeInput): Promise<void> {
+export async function recordGrievanceOutcome(
+  tx: Tx,
+  id: string,
+  grievanceId: string,
+  input: GrievanceOutcomeInput,
+): Promise<void> {
   const {version, ...outcome} = input
   const row = await appraisalGrievances.lockForUpdate(tx, grievanceId, 'edit', version)
   if (row.appraisalId !== id) throw notFound()
@@ -160,7 +191,6 @@ export async function recordGrievanceOutcome(tx: Tx, id: string, grievanceId: st
     throw invalidField('decidedOn', 'appraisal.problem.beforeFiled', {day: row.filedOn})
   await appraisalGrievances.change(tx, row, outcome, 'decided')
 }
-
 
 const unacknowledged = {acknowledgedOn: null, refusalWitness: null, refusalReason: null}
 

@@ -1,13 +1,22 @@
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, CalendarRange} from '#services/calendar'
 import {appraisalsPath} from '../round/round.ts'
-import {appraisalSubject, appraisalsToAssessPath, appraisalsToReviewPath, appraisalShareSubject} from './appraisal.ts'
-import {countSharesAwaitingAssessor, countPendingAppraisals, countSharesAwaitingOfficial, type PendingAppraisalCount} from './tasks.store.ts'
+import {appraisalShareSubject, appraisalSubject, appraisalsToAssessPath, appraisalsToReviewPath} from './appraisal.ts'
+import {
+  countPendingAppraisals,
+  countSharesAwaitingAssessor,
+  countSharesAwaitingOfficial,
+  type PendingAppraisalCount,
+} from './tasks.store.ts'
 
 /**
  * Lists the user's calendar entries for appraisals: the earliest due date of each type of step that awaits the user.
  */
-export async function listAppraisalCalendarEntries({db}: Deps, caller: Caller, {to}: CalendarRange): Promise<CalendarEntry[]> {
+export async function listAppraisalCalendarEntries(
+  {db}: Deps,
+  caller: Caller,
+  {to}: CalendarRange,
+): Promise<CalendarEntry[]> {
   const {ability, actor} = caller
   const assessed = canSome(ability, 'self-assess', appraisalShareSubject)
   const [ofOthers, own, toReview, toAcknowledge] = await Promise.all([

@@ -1,21 +1,26 @@
 import {type Action, can} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
-import {getAppraisalStepDueDate, getPendingAppraisalStep, appraisalSteps} from '../calibration/step.ts'
+import {appraisalSteps, getAppraisalStepDueDate, getPendingAppraisalStep} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
-  appraisalSubject,
   appraisalFormPath,
-  grievanceSubject,
-  isImportedAppraisal,
   appraisalResultSubject,
   appraisalStateTones,
+  appraisalSubject,
+  grievanceSubject,
+  isImportedAppraisal,
   listReversibleAppraisalSteps,
 } from './appraisal.ts'
-import {formatAppraisalScore, type OfficialAndUnitNames, buildAppraisalShareCard, superiorName} from './share-card.page.ts'
+import {
+  buildAppraisalShareCard,
+  formatAppraisalScore,
+  type OfficialAndUnitNames,
+  superiorName,
+} from './share-card.page.ts'
 import type {
   AppraisalDevelopmentTable,
   AppraisalGrievanceTable,
@@ -24,7 +29,6 @@ import type {
   AppraisalShareTable,
   AppraisalTable,
 } from './tables.ts'
-
 
 const [first, ...others] = appraisalSteps
 /**
@@ -53,7 +57,8 @@ function buildStages(form: AppraisalRow, shares: readonly AppraisalShareTable[],
     label: t(`appraisal.way.${step}`),
     done: index < at && (step !== 'self' || isSelfAssessed),
     current: index === at,
-    on: index < at ? null : t('appraisal.way.by', {day: getAppraisalStepDueDate(step === 'self' ? 'score' : step, form)}),
+    on:
+      index < at ? null : t('appraisal.way.by', {day: getAppraisalStepDueDate(step === 'self' ? 'score' : step, form)}),
   }))
 }
 
@@ -91,12 +96,19 @@ export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
   const cards = shares.map((share) => buildAppraisalShareCard(share, shares.length, read, canSeeResult, reader))
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
-    status: isImportedAppraisal(form) ? {tone: 'good', label: t('paperScores.badge')} : appraisalStatusBadge(form, reader),
+    status: isImportedAppraisal(form)
+      ? {tone: 'good', label: t('paperScores.badge')}
+      : appraisalStatusBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
     way: isImportedAppraisal(form) ? [] : buildStages(form, shares, reader),
-    fromPaper: isImportedAppraisal(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
+    fromPaper: isImportedAppraisal(form)
+      ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)})
+      : null,
     corrected:
-      canSeeResult && !isImportedAppraisal(form) && form.score !== null && (form.resultsScore ?? form.behaviourScore) === null
+      canSeeResult &&
+      !isImportedAppraisal(form) &&
+      form.score !== null &&
+      (form.resultsScore ?? form.behaviourScore) === null
         ? t('paperScores.corrected')
         : null,
     withdraw: isImportedAppraisal(form) && may('edit') ? `${path}/withdrawal` : null,

@@ -6,24 +6,31 @@ import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
-import {type Ctx, formGroup, loadRecordPanels, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {type Ctx, formGroup, getPageReader, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
 import {reviewAppraisal} from './appraisal.actions.ts'
-import {appraisalPage, type AppraisalContent} from './appraisal.page.ts'
+import {type AppraisalContent, appraisalPage} from './appraisal.page.ts'
 import {appraisalDocument} from './appraisal.paper.ts'
-import {listAppraisalDevelopmentNeeds, listAppraisalGrievances, listAppraisalItems, loadOfficialAndUnitNames, listAppraisalReviews, listAppraisalShares} from './appraisal.store.ts'
 import {
-  bulkAppraisalReviewPath,
-  appraisalSubject,
-  appraisalsToAssessPath,
+  listAppraisalDevelopmentNeeds,
+  listAppraisalGrievances,
+  listAppraisalItems,
+  listAppraisalReviews,
+  listAppraisalShares,
+  loadOfficialAndUnitNames,
+} from './appraisal.store.ts'
+import {
   appraisalFormPath,
   appraisalResultSubject,
-  appraisalsToReviewPath,
-  parseAppraisalVersions,
   appraisalShareSubject,
+  appraisalSubject,
+  appraisalsToAssessPath,
+  appraisalsToReviewPath,
+  bulkAppraisalReviewPath,
+  parseAppraisalVersions,
 } from './appraisal.ts'
 import {appraisalFormRoutes, loadRequestedAppraisal} from './appraisal-form.routes.ts'
-import {appraisalsToAssessPage, buildNextAppraiseeLink, appraisalsToReviewPage} from './tasks.page.ts'
-import {listAppraisalsToReview, findNextShareToAssess, listSharesToAssess} from './tasks.store.ts'
+import {appraisalsToAssessPage, appraisalsToReviewPage, buildNextAppraiseeLink} from './tasks.page.ts'
+import {findNextShareToAssess, listAppraisalsToReview, listSharesToAssess} from './tasks.store.ts'
 
 const appraisalRoutePattern = appraisalFormPath(':id')
 
@@ -61,10 +68,20 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showAppraisal(ctx: Ctx, deps: Deps): Promise<void> {
-  const content = {...(await loadAppraisalContent(ctx, deps)), history: await loadHistory(ctx, deps, String(ctx.params.id))}
-  const panels = await loadRecordPanels(deps, ctx.state.caller, {subject: appraisalResultSubject, id: content.form.id}, ctx.state.lang)
+  const content = {
+    ...(await loadAppraisalContent(ctx, deps)),
+    history: await loadHistory(ctx, deps, String(ctx.params.id)),
+  }
+  const panels = await loadRecordPanels(
+    deps,
+    ctx.state.caller,
+    {subject: appraisalResultSubject, id: content.form.id},
+    ctx.state.lang,
+  )
   const reader = getPageReader(ctx, deps)
-  const following = buildNextAppraiseeLink(await findNextShareToAssess(deps.db, reader.ability, content.shares, reader.today))
+  const following = buildNextAppraiseeLink(
+    await findNextShareToAssess(deps.db, reader.ability, content.shares, reader.today),
+  )
   show(ctx, deps, 'performance/appraisal/show', {...appraisalPage(content, reader), panels, following})
 }
 

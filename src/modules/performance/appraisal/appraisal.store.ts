@@ -74,7 +74,11 @@ export const listAppraisalReviews = (db: Reader, appraisalId: string): Promise<A
 export const listAppraisalDevelopmentNeeds = (db: Reader, appraisalId: string): Promise<AppraisalDevelopmentTable[]> =>
   db.selectFrom('appraisalDevelopment').selectAll().where('appraisalId', '=', appraisalId).orderBy('id').execute()
 
-export const listAppraisalGrievances = (db: Reader, ability: Ability, appraisalId: string): Promise<AppraisalGrievanceTable[]> =>
+export const listAppraisalGrievances = (
+  db: Reader,
+  ability: Ability,
+  appraisalId: string,
+): Promise<AppraisalGrievanceTable[]> =>
   db
     .selectFrom('appraisalGrievance')
     .selectAll()
@@ -84,7 +88,11 @@ export const listAppraisalGrievances = (db: Reader, ability: Ability, appraisalI
     .execute()
 
 /** The names of officials and units, by id. */
-export async function loadOfficialAndUnitNames(db: Reader, officialIds: readonly (string | null)[], unitIds: readonly string[]) {
+export async function loadOfficialAndUnitNames(
+  db: Reader,
+  officialIds: readonly (string | null)[],
+  unitIds: readonly string[],
+) {
   const officials = [...new Set(officialIds.flatMap((id) => id ?? []))]
   const names = new Map<string, string>()
   if (officials.length > 0)

@@ -3,8 +3,19 @@ import {type ReadTasks, singleTaskItem, type Task} from '#services/tasks'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
-import {appraisalSubject, appraisalsToAssessPath, appraisalsToReviewPath, appraisalSharePath, appraisalShareSubject} from './appraisal.ts'
-import {countSharesAwaitingAssessor, countPendingAppraisals, countSharesAwaitingOfficial, type PendingAppraisalCount} from './tasks.store.ts'
+import {
+  appraisalSharePath,
+  appraisalShareSubject,
+  appraisalSubject,
+  appraisalsToAssessPath,
+  appraisalsToReviewPath,
+} from './appraisal.ts'
+import {
+  countPendingAppraisals,
+  countSharesAwaitingAssessor,
+  countSharesAwaitingOfficial,
+  type PendingAppraisalCount,
+} from './tasks.store.ts'
 
 /**
  * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A task is marked late from the day after its
@@ -44,7 +55,9 @@ export const appraisalTasks: ReadTasks = async (deps, caller) => {
         task('self', ended, appraisalsPath, 'self-assessment'),
       ]),
     assessed &&
-      countPendingAppraisals(db, ability, 'acknowledge').then((waiting) => task('acknowledge', waiting, appraisalsPath)),
+      countPendingAppraisals(db, ability, 'acknowledge').then((waiting) =>
+        task('acknowledge', waiting, appraisalsPath),
+      ),
     canSome(ability, 'edit', roundSubject) &&
       countReleasableResults(db, ability).then((rounds) => {
         const count = rounds.reduce((sum, round) => sum + Number(round.count), 0)

@@ -57,9 +57,15 @@ export const filedAppraisalResultHandlers: FiledResultHandlers = {
       await assertCanEditAppraisal(tx, form)
       // Clear the results and behaviour scores, which no longer add up to the total. The levels remain on the
       // appraisal's segments.
-      await appraisalResultEntity.change(tx, form, {score, grade, resultsScore: null, behaviourScore: null}, 'recorded-from-paper', {
-        reason,
-      })
+      await appraisalResultEntity.change(
+        tx,
+        form,
+        {score, grade, resultsScore: null, behaviourScore: null},
+        'recorded-from-paper',
+        {
+          reason,
+        },
+      )
       await syncAppraisalRoundState(tx, round, 'scores-corrected')
     }
     const details = {...input.details, appraisalGrade: grade, appraisalScore: formatDecimal(score, 2, {least: 2})}

@@ -5,26 +5,31 @@ import {pluckIds} from '#lib'
 import {loadServicePeriods} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
-import {listOpenAppraisalRounds, appraisalRounds, unitsWithOwnRound} from '../round/round.store.ts'
+import {appraisalRounds, listOpenAppraisalRounds, unitsWithOwnRound} from '../round/round.store.ts'
 import {parseRoundCompetencies, roundPath} from '../round/round.ts'
-import {isImportedAppraisal, createAppraisalsJob} from './appraisal.ts'
+import {createAppraisalsJob, isImportedAppraisal} from './appraisal.ts'
 import {
-  loadOverlappingAppraisalCheck,
-  deleteAppraisalShares,
-  listRoundAppraisals,
-  insertAppraisals,
-  type NewAppraisalRows,
-  loadIndicatorsByOwner,
   type AppraisedOfficial,
+  deleteAppraisalShares,
+  insertAppraisals,
   listOfficialsToAppraise,
   listRoundAppraisalShares,
+  listRoundAppraisals,
+  loadIndicatorsByOwner,
+  loadOverlappingAppraisalCheck,
+  type NewAppraisalRows,
 } from './forms.store.ts'
-import {loadHierarchyWithSuccessors, listRoundUnitIds} from './house.store.ts'
-import {type AppraisalCreationContext, buildNewAppraisal, buildNewAppraisalShare, resolveAppraisalSuperiors} from './new-form.ts'
+import {listRoundUnitIds, loadHierarchyWithSuccessors} from './hierarchy.store.ts'
+import {
+  type AppraisalCreationContext,
+  buildNewAppraisal,
+  buildNewAppraisalShare,
+  resolveAppraisalSuperiors,
+} from './new-form.ts'
 import {appraisalForms, appraisalShares} from './records.store.ts'
 import {type AppraisalSegment, calculateAppraisalSegments} from './shares.ts'
 import {reassignAppraisalsToSuccessors} from './succession.actions.ts'
-import {findAssessorCycles, type AppraisalSuperior} from './superiors.ts'
+import {type AppraisalSuperior, findAssessorCycles} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /**
@@ -146,7 +151,12 @@ function clearCircularAssessors(shares: ReadonlyMap<string, AppraisalSegment[]>)
   for (const id of findAssessorCycles(assessors)) for (const share of shares.get(id) ?? []) share.assessor = null
 }
 
-type AppraisalSyncInput = {person: AppraisedOfficial; form: AppraisalTable; stored: AppraisalShareTable[]; wanted: AppraisalSegment[]}
+type AppraisalSyncInput = {
+  person: AppraisedOfficial
+  form: AppraisalTable
+  stored: AppraisalShareTable[]
+  wanted: AppraisalSegment[]
+}
 
 const getAssignedAssessor = ({assigned, assessorId, assessorOffice}: AppraisalShareTable): AppraisalSuperior | null => {
   if (assigned === 0) return null
@@ -158,7 +168,11 @@ const getAssignedAssessor = ({assigned, assessorId, assessorOffice}: AppraisalSh
  * Updates one appraisal to match the personnel register.
  * @returns The segments to insert, or null if nothing changed.
  */
-async function syncAppraisal(tx: Tx, context: AppraisalCreationContext, {person, form, stored, wanted}: AppraisalSyncInput) {
+async function syncAppraisal(
+  tx: Tx,
+  context: AppraisalCreationContext,
+  {person, form, stored, wanted}: AppraisalSyncInput,
+) {
   const last = wanted.at(-1)
   if (form.state !== 'under-way' || !last) return null
   const left = [...stored]

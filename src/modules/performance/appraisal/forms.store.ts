@@ -15,7 +15,11 @@ export type AppraisedOfficial = {
 }
 
 /** Lists the officials of one staff category who are in these units today, whatever their status. */
-export const listOfficialsToAppraise = (db: Reader, unitIds: readonly string[], personnelType: string): Promise<AppraisedOfficial[]> =>
+export const listOfficialsToAppraise = (
+  db: Reader,
+  unitIds: readonly string[],
+  personnelType: string,
+): Promise<AppraisedOfficial[]> =>
   db
     .selectFrom('official')
     .select(['id', 'unitId', 'positionTitle', 'positionType', 'positionLevel', 'onProbationSince'])
@@ -109,7 +113,6 @@ export async function deleteAppraisalShares(db: Writer, ids: string[]): Promise<
   await inBatches(ids, (batch) => db.deleteFrom('appraisalItem').where('shareId', 'in', batch).execute())
   await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
 }
-
 
 /**
  * Divides an agreement score to give an appraisal level in hundredths. Only results on the scale from 1 to 5 match

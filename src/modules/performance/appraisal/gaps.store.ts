@@ -3,7 +3,7 @@
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {appraisalResultSubject} from './appraisal.ts'
-import {loadAppraisalHierarchy} from './house.store.ts'
+import {loadAppraisalHierarchy} from './hierarchy.store.ts'
 import {listSuperiorsOnDate} from './superiors.ts'
 
 /**

@@ -4,10 +4,15 @@ import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import {formatValue} from '../decimal.ts'
 import {type Competencies, listPositionCompetencies} from '../round/competencies.ts'
-import type {OwnedIndicator, AppraisedOfficial} from './forms.store.ts'
+import type {AppraisedOfficial, OwnedIndicator} from './forms.store.ts'
 import {normaliseWeights} from './score.ts'
 import type {AppraisalSegment} from './shares.ts'
-import {type AppraisalHierarchy, type AppraisalSuperior, listSuperiorsInOffice, listReportingLineUnits} from './superiors.ts'
+import {
+  type AppraisalHierarchy,
+  type AppraisalSuperior,
+  listReportingLineUnits,
+  listSuperiorsInOffice,
+} from './superiors.ts'
 import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** The data that is shared when creating all appraisals of a round. */
@@ -29,7 +34,12 @@ const toSuperiorColumns = (superior: AppraisalSuperior | undefined | null) => ({
  * Returns the columns for an appraisal's appraiser and reviewers, as of the end date of the segment. `assigned` is an
  * appraiser assigned by HR.
  */
-export function resolveAppraisalSuperiors(house: AppraisalHierarchy, officialId: string, share: AppraisalSegment, assigned: AppraisalSuperior | null = null) {
+export function resolveAppraisalSuperiors(
+  house: AppraisalHierarchy,
+  officialId: string,
+  share: AppraisalSegment,
+  assigned: AppraisalSuperior | null = null,
+) {
   const assessor = assigned ?? share.assessor
   const after = [assessor?.officialId ?? assessor?.office ?? null]
   const [reviewer, upper] = listSuperiorsInOffice(house, {officialId, unitId: share.unitId}, share.endsOn, after)
@@ -63,7 +73,11 @@ export function buildAppraisalTerms(round: AppraisalRoundTable, person: Appraise
   }
 }
 
-export function buildNewAppraisal(context: AppraisalCreationContext, person: AppraisedOfficial, shares: readonly AppraisalSegment[]) {
+export function buildNewAppraisal(
+  context: AppraisalCreationContext,
+  person: AppraisedOfficial,
+  shares: readonly AppraisalSegment[],
+) {
   const {round, now, by, house} = context
   const last = shares.at(-1)
   if (!last) return null
@@ -89,7 +103,13 @@ export function buildNewAppraisal(context: AppraisalCreationContext, person: App
   return {form, parts: shares.map((share, at) => buildNewAppraisalShare(context, person, form.id, share, at + 1))}
 }
 
-export function buildNewAppraisalShare(context: AppraisalCreationContext, person: AppraisedOfficial, appraisalId: string, share: AppraisalSegment, number: number) {
+export function buildNewAppraisalShare(
+  context: AppraisalCreationContext,
+  person: AppraisedOfficial,
+  appraisalId: string,
+  share: AppraisalSegment,
+  number: number,
+) {
   const {assessor, ...times} = share
   const row: AppraisalShareTable = {
     id: newId(),
@@ -119,7 +139,11 @@ export function buildNewAppraisalShare(context: AppraisalCreationContext, person
  * Builds a segment's items: the competencies of the position, and the agreement indicators for which the official is
  * responsible in that office.
  */
-function buildItems({competencies, house, indicators}: AppraisalCreationContext, person: AppraisedOfficial, share: AppraisalShareTable) {
+function buildItems(
+  {competencies, house, indicators}: AppraisalCreationContext,
+  person: AppraisedOfficial,
+  share: AppraisalShareTable,
+) {
   const offices = listReportingLineUnits(house, share.unitId)
   const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))
   const behaviour = listPositionCompetencies(competencies, person)
@@ -145,7 +169,13 @@ function buildItems({competencies, house, indicators}: AppraisalCreationContext,
   })
   return [
     ...owned.map(({id, name, ...of}, at) =>
-      item('result', at, {indicatorId: id, name, target: formatTargets(of), expected: null, weight: resultWeights[at] ?? 0}),
+      item('result', at, {
+        indicatorId: id,
+        name,
+        target: formatTargets(of),
+        expected: null,
+        weight: resultWeights[at] ?? 0,
+      }),
     ),
     ...behaviour.map(({name, expected}, at) =>
       item('competency', at, {indicatorId: null, name, target: null, expected, weight: behaviourWeights[at] ?? 0}),

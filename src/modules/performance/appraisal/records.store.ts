@@ -2,7 +2,7 @@
 import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
 import {loadOfficialAndUnitNames} from './appraisal.store.ts'
-import {appraisalSubject, appraisalFormPath, grievanceSubject, appraisalResultSubject} from './appraisal.ts'
+import {appraisalFormPath, appraisalResultSubject, appraisalSubject, grievanceSubject} from './appraisal.ts'
 
 /** Creates a name loader for a table whose records are named after the official or unit that they concern. */
 export const createAppraisalNameLoader =
@@ -10,7 +10,9 @@ export const createAppraisalNameLoader =
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
     const rows = await db.selectFrom(table).select(['id', 'officialId', 'unitId']).where('id', 'in', ids).execute()
     const about = rows.map((row) => row[whom])
-    const names = await (whom === 'unitId' ? loadOfficialAndUnitNames(db, [], about) : loadOfficialAndUnitNames(db, about, []))
+    const names = await (whom === 'unitId'
+      ? loadOfficialAndUnitNames(db, [], about)
+      : loadOfficialAndUnitNames(db, about, []))
     return new Map(rows.map((row) => [row.id, names.get(row[whom]) ?? '']))
   }
 

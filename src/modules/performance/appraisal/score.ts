@@ -1,6 +1,6 @@
 // Scores as whole numbers, in hundredths of a percent. Every step is rounded half up, as on the printed form, so that
 // adding up a form by hand gives the same result.
-import {multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import {fullWeight, multiplyDivideRounded} from '../decimal.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** The highest level that an item can be given, 5.00, in hundredths. */

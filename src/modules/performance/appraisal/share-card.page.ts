@@ -5,14 +5,17 @@ import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, appraisalSharePath, appraisalShareSubject} from './appraisal.ts'
+import {appraisalSharePath, appraisalShareSubject, appraisalSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 /**
  * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
  * finished the self-assessment.
  */
-export const getShareStatusKey = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
+export const getShareStatusKey = ({
+  state,
+  selfAssessedAt,
+}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
   state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
 
 /** A level or score with two decimals, as on the printed form. */
@@ -22,8 +25,12 @@ export const formatAppraisalScore = (score: number | null): string | null =>
 export type OfficialAndUnitNames = ReadonlyMap<string, string>
 
 /** The name of a superior, or of the office where the form names no person. */
-export const superiorName = (id: string | null, office: Office | null, names: OfficialAndUnitNames, {t}: Pick<PageReader, 't'>) =>
-  id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`)
+export const superiorName = (
+  id: string | null,
+  office: Office | null,
+  names: OfficialAndUnitNames,
+  {t}: Pick<PageReader, 't'>,
+) => (id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`))
 
 /**
  * Builds the card of an appraisal segment. `count` is the appraisal's number of segments, and `canSeeScores` says

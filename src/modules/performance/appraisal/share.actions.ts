@@ -1,6 +1,6 @@
 // Sets the indicators of an appraisal segment (share), and records how the official and the appraiser rate them.
 import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
-import {conflict, forbidden, pluckIds, newId, notFound} from '#lib'
+import {conflict, forbidden, newId, notFound, pluckIds} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
@@ -8,15 +8,15 @@ import {parseRatingBands} from '../round/round.ts'
 import {
   deleteAppraisalItems,
   deleteAppraisalReviews,
+  findVisibleAppraisalShare,
   insertAppraisalItems,
   listAppraisalItems,
   listAppraisalShares,
   updateAppraisalItem,
-  findVisibleAppraisalShare,
 } from './appraisal.store.ts'
-import {appraisalSubject, appraisalShareSubject} from './appraisal.ts'
+import {appraisalShareSubject, appraisalSubject} from './appraisal.ts'
 import {appraisalForms, appraisalResultEntity, appraisalShares} from './records.store.ts'
-import {findGradeForScore, calculateAppraisalPartScore, calculateAppraisalScores} from './score.ts'
+import {calculateAppraisalPartScore, calculateAppraisalScores, findGradeForScore} from './score.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 export type AppraisalShareRef = {appraisalId: string; shareId: string}
@@ -73,7 +73,11 @@ const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
  * them; afterwards only the appraiser can. An indicator whose name is unchanged keeps its levels and notes.
  * @throws Refusal conflict if the official edits finalised indicators.
  */
-export async function saveAppraisalIndicators(tx: Tx, place: AppraisalShareRef, {indicators, agreed, version}: IndicatorsInput): Promise<void> {
+export async function saveAppraisalIndicators(
+  tx: Tx,
+  place: AppraisalShareRef,
+  {indicators, agreed, version}: IndicatorsInput,
+): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, version, 'assess', 'transcribe', 'self-assess')
   const fromPaper = isFromPaper(tx, share)
   const assesses = fromPaper || can(tx.ability, 'assess', appraisalShareSubject, share)
@@ -120,7 +124,13 @@ export async function saveAppraisalSelfAssessment(tx: Tx, place: AppraisalShareR
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   for (const {id, level} of input.levels) await updateAppraisalItem(tx.db, id, {selfScore: level})
   const own = {selfComment: input.comment, selfAssessedAt: input.finished ? tx.now : null}
-  await appraisalShares.change(tx, share, own, input.finished ? 'self-assessed' : 'self-assessment-written', appraisalEventOptions(form))
+  await appraisalShares.change(
+    tx,
+    share,
+    own,
+    input.finished ? 'self-assessed' : 'self-assessment-written',
+    appraisalEventOptions(form),
+  )
 }
 
 /**

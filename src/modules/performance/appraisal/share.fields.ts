@@ -2,7 +2,7 @@
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
 import {checkboxFlag, optionalText, problemAt} from '#web/fields'
-import {formatWeight, weightPlaces, fullWeight} from '../decimal.ts'
+import {formatWeight, fullWeight, weightPlaces} from '../decimal.ts'
 import {optionalDecimal} from '../decimal-field.ts'
 import {rowKeys} from '../forms.ts'
 import {maxAppraisalLevel} from './score.ts'
@@ -47,13 +47,18 @@ export function listIndicatorRowKeys(stored: number, typed: Readonly<Record<stri
  * The fields of a segment's indicator form. `agreed` is set by the button with which the appraiser finalises the
  * indicators.
  */
-export const appraisalIndicatorFields = {indicators: buildAppraisalIndicatorRows([]), agreed: field.hidden(checkboxFlag())}
+export const appraisalIndicatorFields = {
+  indicators: buildAppraisalIndicatorRows([]),
+  agreed: field.hidden(checkboxFlag()),
+}
 
 /**
  * Validates that there is at least one indicator, that each has a name and a weight, and that the weights add up to
  * 100.
  */
-export function validateAppraisalIndicators({indicators = []}: Partial<Input<typeof appraisalIndicatorFields>>): Problem[] {
+export function validateAppraisalIndicators({
+  indicators = [],
+}: Partial<Input<typeof appraisalIndicatorFields>>): Problem[] {
   const used = indicators.filter(({name, target, weight}) => name || target || weight)
   if (used.length === 0) return [problemAt('name0', 'form.required')]
   const missing = used.flatMap((row) =>
@@ -106,5 +111,7 @@ export const buildAppraisalLevelFields = (items: readonly Item[], assesses: bool
   finished: field.hidden(checkboxFlag()),
 })
 
-export const findLevelInputRow = (input: Partial<Input<ReturnType<typeof buildAppraisalLevelFields>>>, {kind, number}: Item) =>
-  input[kind]?.find(({key}) => key === String(number))
+export const findLevelInputRow = (
+  input: Partial<Input<ReturnType<typeof buildAppraisalLevelFields>>>,
+  {kind, number}: Item,
+) => input[kind]?.find(({key}) => key === String(number))

@@ -31,7 +31,12 @@ export const buildShareIndicatorValues = (record: AppraisalShareData) =>
   )
 
 /** Builds the page for editing a segment's indicators. `toSettle` adds the button that finalises them. */
-export const appraisalIndicatorsPage = (page: FormPage, keys: readonly string[], toSettle: boolean, {t}: PageReader) => ({
+export const appraisalIndicatorsPage = (
+  page: FormPage,
+  keys: readonly string[],
+  toSettle: boolean,
+  {t}: PageReader,
+) => ({
   ...page,
   rows: keys.map((key) => ({
     name: page.form.fields[`name${key}`] ?? null,
@@ -46,7 +51,11 @@ export const appraisalIndicatorsPage = (page: FormPage, keys: readonly string[],
  * Returns the message key prefix of the rating form, which differs for self-assessment, scoring and recording from
  * paper.
  */
-export function getLevelsMessagePrefix({share}: AppraisalShareData, assesses: boolean, {ability}: Pick<PageReader, 'ability'>): string {
+export function getLevelsMessagePrefix(
+  {share}: AppraisalShareData,
+  assesses: boolean,
+  {ability}: Pick<PageReader, 'ability'>,
+): string {
   if (!assesses) return 'appraisal.selfAssessment'
   return can(ability, 'assess', appraisalShareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
 }

@@ -1,34 +1,51 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type PageReader, pageHead, type Routes, getPageReader, show} from '#web'
+import {type Ctx, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
 import {problemAt} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
-import {appraisalById, listAppraisalItems, loadOfficialAndUnitNames, findVisibleAppraisalShare} from './appraisal.store.ts'
-import {appraisalSubject, appraisalFormPath, appraisalResultSubject, appraisalSharePath, appraisalShareSubject} from './appraisal.ts'
-import {loadReportedLevels} from './forms.store.ts'
-import {saveAppraisalIndicators, saveAppraisalSelfAssessment, type AppraisalShareRef, reopenAppraisalShare, scoreAppraisalShare} from './share.actions.ts'
 import {
-  validateAppraisalIndicators,
-  listIndicatorRowKeys,
-  buildAppraisalIndicatorRows,
+  appraisalById,
+  findVisibleAppraisalShare,
+  listAppraisalItems,
+  loadOfficialAndUnitNames,
+} from './appraisal.store.ts'
+import {
+  appraisalFormPath,
+  appraisalResultSubject,
+  appraisalSharePath,
+  appraisalShareSubject,
+  appraisalSubject,
+} from './appraisal.ts'
+import {loadReportedLevels} from './forms.store.ts'
+import {
+  type AppraisalShareRef,
+  reopenAppraisalShare,
+  saveAppraisalIndicators,
+  saveAppraisalSelfAssessment,
+  scoreAppraisalShare,
+} from './share.actions.ts'
+import {
   appraisalIndicatorFields,
-  levelFieldName,
+  buildAppraisalIndicatorRows,
   buildAppraisalLevelFields,
-  levelNoteFieldName,
   findLevelInputRow,
+  levelFieldName,
+  levelNoteFieldName,
+  listIndicatorRowKeys,
+  validateAppraisalIndicators,
 } from './share.fields.ts'
 import {
-  listShareIndicators,
+  type AppraisalShareData,
   appraisalIndicatorsPage,
-  buildShareIndicatorValues,
-  getLevelsMessagePrefix,
   appraisalLevelsPage,
   buildLevelFormValues,
-  type AppraisalShareData,
+  buildShareIndicatorValues,
+  getLevelsMessagePrefix,
+  listShareIndicators,
 } from './share.page.ts'
-import {type OfficialAndUnitNames, buildAppraisalShareCard} from './share-card.page.ts'
+import {buildAppraisalShareCard, type OfficialAndUnitNames} from './share-card.page.ts'
 import {buildNextAppraiseeLink} from './tasks.page.ts'
 import {findNextShareToAssess} from './tasks.store.ts'
 
@@ -36,11 +53,15 @@ import {findNextShareToAssess} from './tasks.store.ts'
  * Builds the page of a single appraisal segment, for an appraiser who appraised the official for only part of the
  * round.
  */
-function sharePage({form, share, items, names}: AppraisalShareData & {names: OfficialAndUnitNames}, reader: PageReader) {
+function sharePage(
+  {form, share, items, names}: AppraisalShareData & {names: OfficialAndUnitNames},
+  reader: PageReader,
+) {
   const {ability} = reader
   // Users see the levels that they gave themselves. They see another appraiser's levels only if they may read the
   // result.
-  const canSeeScores = can(ability, 'assess', appraisalShareSubject, share) || can(ability, 'read', appraisalResultSubject, form)
+  const canSeeScores =
+    can(ability, 'assess', appraisalShareSubject, share) || can(ability, 'read', appraisalResultSubject, form)
   const card = buildAppraisalShareCard(share, 2, {form, items, names}, canSeeScores, reader)
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
@@ -60,9 +81,17 @@ const scoringActions: Actions = ['assess', 'transcribe']
 const canDoAny = (ctx: Ctx, actions: Actions, {share}: AppraisalShareData): boolean =>
   actions.some((action) => can(ctx.state.caller.ability, action, appraisalShareSubject, share))
 
-const toShareRef = ({share}: AppraisalShareData): AppraisalShareRef => ({appraisalId: share.appraisalId, shareId: share.id})
-const buildLeadValues = ({form, share}: AppraisalShareData) => ({name: fullName(form), from: share.startsOn, to: share.endsOn})
-const listRowKeys = (record: AppraisalShareData, ctx: Ctx) => listIndicatorRowKeys(listShareIndicators(record).length, ctx.state.body)
+const toShareRef = ({share}: AppraisalShareData): AppraisalShareRef => ({
+  appraisalId: share.appraisalId,
+  shareId: share.id,
+})
+const buildLeadValues = ({form, share}: AppraisalShareData) => ({
+  name: fullName(form),
+  from: share.startsOn,
+  to: share.endsOn,
+})
+const listRowKeys = (record: AppraisalShareData, ctx: Ctx) =>
+  listIndicatorRowKeys(listShareIndicators(record).length, ctx.state.body)
 
 /**
  * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
@@ -86,7 +115,8 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
     load: shareFor([...scoringActions, 'self-assess']),
     requireOpen(record, ctx) {
       if (record.share.state === 'scored') throw conflict('appraisal.problem.scored')
-      if (record.share.state !== 'agreeing' && !canDoAny(ctx, scoringActions, record)) throw conflict('appraisal.problem.settled')
+      if (record.share.state !== 'agreeing' && !canDoAny(ctx, scoringActions, record))
+        throw conflict('appraisal.problem.settled')
     },
     fields: appraisalIndicatorFields,
     adapt: (record, ctx) => ({indicators: buildAppraisalIndicatorRows(listRowKeys(record, ctx))}),
@@ -95,7 +125,11 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
     version: ({share}) => share.version,
     page(record, t, ctx) {
       const onPaper = canDoAny(ctx, ['transcribe'], record) && !canDoAny(ctx, ['assess'], record)
-      return translateFormTexts(onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators', t, buildLeadValues(record))
+      return translateFormTexts(
+        onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators',
+        t,
+        buildLeadValues(record),
+      )
     },
     view: 'performance/appraisal/indicators',
     async model(record, {page}, ctx) {
@@ -109,7 +143,13 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
     },
   })
   for (const {name, path, actions, assesses, save} of [
-    {name: 'selfAssessed', path: 'self-assessment', actions: ['self-assess'], assesses: false, save: saveAppraisalSelfAssessment},
+    {
+      name: 'selfAssessed',
+      path: 'self-assessment',
+      actions: ['self-assess'],
+      assesses: false,
+      save: saveAppraisalSelfAssessment,
+    },
     {name: 'scored', path: 'scores', actions: scoringActions, assesses: true, save: scoreAppraisalShare},
   ] as const)
     form(name, {
@@ -127,7 +167,8 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
       }),
       values: async (record) => buildLevelFormValues(record, await loadReportedLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
-      page: (record, t, ctx) => translateFormTexts(getLevelsMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
+      page: (record, t, ctx) =>
+        translateFormTexts(getLevelsMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
       view: 'performance/appraisal/levels',
       model: async (record, {page}, ctx) =>
         appraisalLevelsPage(
@@ -151,7 +192,10 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
       },
       flash: (finished) => `appraisal.said.${name}${finished ? '' : 'Draft'}`,
     })
-  form('reopened', {postTo: `${shareRoutePattern}/reopening`, run: (tx, record) => reopenAppraisalShare(tx, toShareRef(record))})
+  form('reopened', {
+    postTo: `${shareRoutePattern}/reopening`,
+    run: (tx, record) => reopenAppraisalShare(tx, toShareRef(record)),
+  })
 }
 
 /**
@@ -173,6 +217,8 @@ async function showShare(ctx: Ctx, deps: Deps): Promise<void> {
   const record = await loadRequestedShare(ctx, deps)
   const reader = getPageReader(ctx, deps)
   const names = await loadOfficialAndUnitNames(deps.db, [record.share.assessorId], [record.share.unitId])
-  const following = buildNextAppraiseeLink(await findNextShareToAssess(deps.db, reader.ability, [record.share], reader.today))
+  const following = buildNextAppraiseeLink(
+    await findNextShareToAssess(deps.db, reader.ability, [record.share], reader.today),
+  )
   show(ctx, deps, 'performance/appraisal/share', {...sharePage({...record, names}, reader), following})
 }

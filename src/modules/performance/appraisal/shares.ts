@@ -3,19 +3,36 @@
 
 import type {ServicePeriod} from '#modules/personnel'
 import {addDays, type Day, daysBetween} from '#thai'
-import {type AppraisalHierarchy, type AppraisalSuperior, listSuperiorsInOffice, listSuperiorsOnDate, listReportingLineUnits} from './superiors.ts'
+import {
+  type AppraisalHierarchy,
+  type AppraisalSuperior,
+  listReportingLineUnits,
+  listSuperiorsInOffice,
+  listSuperiorsOnDate,
+} from './superiors.ts'
 
-export type AppraisalSegment = {unitId: string; startsOn: Day; endsOn: Day; days: number; assessor: AppraisalSuperior | null}
+export type AppraisalSegment = {
+  unitId: string
+  startsOn: Day
+  endsOn: Day
+  days: number
+  assessor: AppraisalSuperior | null
+}
 
 type PostingPeriod = Pick<ServicePeriod, 'from' | 'to' | 'unitId' | 'works'>
 
-const isSameSuperior = (a: AppraisalSuperior | null, b: AppraisalSuperior | null) => a?.officialId === b?.officialId && a?.office === b?.office
+const isSameSuperior = (a: AppraisalSuperior | null, b: AppraisalSuperior | null) =>
+  a?.officialId === b?.officialId && a?.office === b?.office
 
 /**
  * Calculates an official's appraisal segments from their posting periods (`legs`), earliest first. Days not worked are
  * not counted.
  */
-export function calculateAppraisalSegments(hierarchy: AppraisalHierarchy, officialId: string, legs: readonly PostingPeriod[]): AppraisalSegment[] {
+export function calculateAppraisalSegments(
+  hierarchy: AppraisalHierarchy,
+  officialId: string,
+  legs: readonly PostingPeriod[],
+): AppraisalSegment[] {
   const shares: AppraisalSegment[] = []
   for (const leg of legs)
     for (const {from, to} of splitAtHeadChanges(hierarchy, leg)) {
@@ -37,7 +54,9 @@ export function calculateAppraisalSegments(hierarchy: AppraisalHierarchy, offici
 
 /** Splits a posting period at each date on which one of the superiors changed. */
 function splitAtHeadChanges(hierarchy: AppraisalHierarchy, {from, to, unitId}: PostingPeriod): {from: Day; to: Day}[] {
-  const changes = listReportingLineUnits(hierarchy, unitId).flatMap((unit) => (hierarchy.heads.get(unit) ?? []).map((span) => span.from))
+  const changes = listReportingLineUnits(hierarchy, unitId).flatMap((unit) =>
+    (hierarchy.heads.get(unit) ?? []).map((span) => span.from),
+  )
   const days = [...new Set([from, ...changes.filter((day) => day > from && day <= to)])].sort()
   return days.map((day, at) => {
     const next = days[at + 1]

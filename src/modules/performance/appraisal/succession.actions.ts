@@ -2,7 +2,7 @@
 // superiors.
 import {hasChangedFields, type Tx} from '#core'
 import {findDepartedOfficialIds} from '#modules/personnel'
-import {listRoundAppraisals, listRoundAppraisalShares} from './forms.store.ts'
+import {listRoundAppraisalShares, listRoundAppraisals} from './forms.store.ts'
 import {appraisalForms, appraisalShares} from './records.store.ts'
 import {type AppraisalHierarchy, listSuperiorsInOffice} from './superiors.ts'
 import type {AppraisalShareTable, AppraisalTable} from './tables.ts'
@@ -34,7 +34,11 @@ export function resolvePendingStepSuperiors(
  * its official has left.
  * @returns The IDs of the changed appraisals.
  */
-export async function reassignAppraisalsToSuccessors(tx: Tx, roundId: string, hierarchy: AppraisalHierarchy): Promise<string[]> {
+export async function reassignAppraisalsToSuccessors(
+  tx: Tx,
+  roundId: string,
+  hierarchy: AppraisalHierarchy,
+): Promise<string[]> {
   const all = await listRoundAppraisalShares(tx.db, roundId)
   const named = all.flatMap(({assigned, assessorId}) => (assigned === 1 && assessorId ? assessorId : []))
   const gone = await findDepartedOfficialIds(tx.db, named, tx.today)

@@ -29,7 +29,10 @@ export type UnitHeadCandidate = UnitHeadTenure & {rank: number}
  * Calculates who heads a unit in each part of a period. A vacancy is assigned to the next head, who must also sign for
  * that time, or to the previous head if no one follows.
  */
-export function calculateHeadTenures(claims: readonly UnitHeadCandidate[], {startsOn, endsOn}: Period): UnitHeadTenure[] {
+export function calculateHeadTenures(
+  claims: readonly UnitHeadCandidate[],
+  {startsOn, endsOn}: Period,
+): UnitHeadTenure[] {
   const begins = [startsOn, ...claims.flatMap(({from, to}) => [from, addDays(to, 1)])]
   const days = [...new Set(begins.filter((day) => day >= startsOn && day <= endsOn))].sort()
   const terms = days.map((day, at) => {
@@ -68,7 +71,12 @@ export function listReportingLineUnits({units}: Hierarchy, unitId: string): stri
 }
 
 /** Lists the superiors of an official in a unit on a given date, nearest first. */
-export function listSuperiorsOnDate(hierarchy: Hierarchy, officialId: string, unitId: string, day: Day): AppraisalSuperior[] {
+export function listSuperiorsOnDate(
+  hierarchy: Hierarchy,
+  officialId: string,
+  unitId: string,
+  day: Day,
+): AppraisalSuperior[] {
   const found: AppraisalSuperior[] = []
   for (const at of listReportingLineUnits(hierarchy, unitId)) {
     if (hierarchy.units.get(at)?.kind === 'province') return [...found, {officialId: null, office: 'governor'}]
@@ -92,12 +100,14 @@ export function listSuperiorsInOffice(
   const above = (all: AppraisalSuperior[]) =>
     all.slice(all.findLastIndex((each) => after.includes(each.officialId ?? each.office)) + 1)
   const successions = listReportingLineUnits(hierarchy, unitId).flatMap((id) => hierarchy.successions?.get(id) ?? [])
-  const present = above(listSuperiorsOnDate(hierarchy, officialId, unitId, day)).flatMap((each): AppraisalSuperior[] => {
-    const succession = successions.find(({departed}) => departed.includes(each.officialId ?? ''))
-    if (!succession) return [each]
-    const {headId} = succession
-    return headId === null || headId === officialId ? [] : [{officialId: headId, office: null}]
-  })
+  const present = above(listSuperiorsOnDate(hierarchy, officialId, unitId, day)).flatMap(
+    (each): AppraisalSuperior[] => {
+      const succession = successions.find(({departed}) => departed.includes(each.officialId ?? ''))
+      if (!succession) return [each]
+      const {headId} = succession
+      return headId === null || headId === officialId ? [] : [{officialId: headId, office: null}]
+    },
+  )
   return above([...new Map(present.map((each) => [each.officialId, each])).values()])
 }
 

@@ -1,10 +1,16 @@
 import {fullName} from '#thai'
-import {confirmButton, type PageReader, buildPager, withQuery} from '#web'
+import {buildPager, confirmButton, type PageReader, withQuery} from '#web'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {bulkAppraisalReviewPath, appraisalsToAssessPath, appraisalFormPath, appraisalsToReviewPath, appraisalSharePath} from './appraisal.ts'
+import {
+  appraisalFormPath,
+  appraisalSharePath,
+  appraisalsToAssessPath,
+  appraisalsToReviewPath,
+  bulkAppraisalReviewPath,
+} from './appraisal.ts'
 import {formatAppraisalScore, getShareStatusKey} from './share-card.page.ts'
-import {type AppraisalTasksQuery, appraisalTaskPageSize, type AppraisalShareRow} from './tasks.store.ts'
+import {type AppraisalShareRow, type AppraisalTasksQuery, appraisalTaskPageSize} from './tasks.store.ts'
 
 type Row = {
   id: string
@@ -44,7 +50,11 @@ function tasksPage(
 }
 
 /** Builds the page `/appraisals/to-assess`, which lists the officials whom the user appraises, with due dates. */
-export function appraisalsToAssessPage(found: readonly AppraisalShareRow[], {done, after}: AppraisalTasksQuery, reader: PageReader) {
+export function appraisalsToAssessPage(
+  found: readonly AppraisalShareRow[],
+  {done, after}: AppraisalTasksQuery,
+  reader: PageReader,
+) {
   const {t, today} = reader
   const shown = found.slice(0, appraisalTaskPageSize)
   const rows = shown.map((row) => {
@@ -69,7 +79,8 @@ export function appraisalsToAssessPage(found: readonly AppraisalShareRow[], {don
   })
   const filter = {show: done ? 'done' : null}
   const last = shown.at(-1)
-  const next = found.length > appraisalTaskPageSize && last ? withQuery(appraisalsToAssessPath, {...filter, after: last.id}) : null
+  const next =
+    found.length > appraisalTaskPageSize && last ? withQuery(appraisalsToAssessPath, {...filter, after: last.id}) : null
   const tabs = [
     {label: t('appraisal.open'), href: appraisalsToAssessPath, current: !done},
     {label: t('appraisal.done'), href: `${appraisalsToAssessPath}?show=done`, current: done},

@@ -3,14 +3,14 @@ import {sql} from 'kysely'
 import {
   type Ability,
   type Action,
-  sqlTrue,
   type Caller,
   cachedQuery,
   can,
+  createRowPrecheck,
   type Reader,
   type SqlCondition,
+  sqlTrue,
   visible,
-  createRowPrecheck,
 } from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
@@ -19,7 +19,8 @@ import type {AppraisalShareTable} from './tables.ts'
 export const appraisalTaskPageSize = 50
 
 /** Lists an official's appraisals, latest round first. There are only two or three a year. */
-export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> => queryOfficialAppraisals(db, {officialId})
+export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
+  queryOfficialAppraisals(db, {officialId})
 
 const queryOfficialAppraisals = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
   appraisalsWithNames(db)
@@ -53,7 +54,11 @@ export type AppraisalShareRow = Awaited<ReturnType<ReturnType<typeof selectShare
  */
 export type AppraisalTasksQuery = {done: boolean; after: string | null}
 
-export const listSharesToAssess = (db: Reader, ability: Ability, {done, after}: AppraisalTasksQuery): Promise<AppraisalShareRow[]> =>
+export const listSharesToAssess = (
+  db: Reader,
+  ability: Ability,
+  {done, after}: AppraisalTasksQuery,
+): Promise<AppraisalShareRow[]> =>
   selectSharesWithNames(db, ability)
     .where('appraisalShare.state', done ? '=' : '<>', 'scored')
     .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))
@@ -176,7 +181,9 @@ const queryOfficialCounts = cachedQuery((db: Reader, values: {rows: SqlCondition
 export async function countSharesAwaitingOfficial(db: Reader, {ability, actor}: Caller, today: Day) {
   const officialId = actor.officialId ?? ''
   if (!(await hasOpenShares(db, {officialId}, today))) return groupCountsByStep([])
-  return groupCountsByStep(await queryOfficialCounts(db, {rows: sharePermissionCondition(ability, 'self-assess'), today, officialId}))
+  return groupCountsByStep(
+    await queryOfficialCounts(db, {rows: sharePermissionCondition(ability, 'self-assess'), today, officialId}),
+  )
 }
 
 const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
@@ -198,13 +205,21 @@ const hasFormsDue = createRowPrecheck((db) =>
 )
 
 /** Counts the appraisals that await the user's review or acknowledgement. */
-export async function countPendingAppraisals(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<PendingAppraisalCount> {
+export async function countPendingAppraisals(
+  db: Reader,
+  ability: Ability,
+  action: 'review' | 'acknowledge',
+): Promise<PendingAppraisalCount> {
   if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return toPendingCount([])
   return toPendingCount(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
 }
 
 /** Counts a round's appraisals by status. */
-export async function countAppraisalsByStatus(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {
+export async function countAppraisalsByStatus(
+  db: Reader,
+  ability: Ability,
+  roundId: string,
+): Promise<Map<string, number>> {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => ['state', fn.countAll().as('count')])

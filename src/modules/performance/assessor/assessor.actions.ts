@@ -6,14 +6,19 @@ import {findDepartedOfficialIds, findOfficialsByName, provinceOfUnit} from '#mod
 import {scheduleJob} from '#services/jobs'
 import {addDays} from '#thai'
 import {field, type Input} from '#web'
-import {findAssessorInRound, loadOfficialAndUnitNames, listAppraisalShares, findVisibleAppraisal} from '../appraisal/appraisal.store.ts'
+import {
+  findAssessorInRound,
+  findVisibleAppraisal,
+  listAppraisalShares,
+  loadOfficialAndUnitNames,
+} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, syncAppraisalsJob} from '../appraisal/appraisal.ts'
-import {loadHierarchyWithSuccessors, loadAppraisalHierarchy} from '../appraisal/house.store.ts'
+import {loadAppraisalHierarchy, loadHierarchyWithSuccessors} from '../appraisal/hierarchy.store.ts'
 import {resolveAppraisalSuperiors} from '../appraisal/new-form.ts'
 import {appraisalForms, appraisalShares} from '../appraisal/records.store.ts'
 import type {AppraisalShareRef} from '../appraisal/share.actions.ts'
 import {type AppraisalHierarchy, findAssessorCycles, listSuperiorsOnDate} from '../appraisal/superiors.ts'
-import {assessorsOfUnit, unitAssessors, loadUnitIdsByOfficial} from './unit-assessor.store.ts'
+import {assessorsOfUnit, loadUnitIdsByOfficial, unitAssessors} from './unit-assessor.store.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
 
 const assessor = field.text(300, {help: 'unitAssessor.field.assessorHelp'})
@@ -56,7 +61,12 @@ async function requireOfficialIdByName(db: Reader, unitId: string, typed: string
  * @throws Refusal invalid on `assessor` if the name is unknown, or the official is out of service on all the given
  * dates.
  */
-async function resolveServingAssessor(db: Reader, unitId: string, assessor: Assessor, ...days: string[]): Promise<string> {
+async function resolveServingAssessor(
+  db: Reader,
+  unitId: string,
+  assessor: Assessor,
+  ...days: string[]
+): Promise<string> {
   const id = typeof assessor === 'string' ? await requireOfficialIdByName(db, unitId, assessor) : assessor.officialId
   for (const day of days) if ((await findDepartedOfficialIds(db, [id], day)).size === 0) return id
   throw invalidField('assessor', 'appraisal.problem.departed')
@@ -67,7 +77,11 @@ async function resolveServingAssessor(db: Reader, unitId: string, assessor: Asse
  * @throws Refusal invalid on `assessor` if that person is the appraised official or is appraised by them; conflict if
  * the segment has changed or is scored.
  */
-export async function assignAssessor(tx: Tx, {appraisalId, shareId}: AppraisalShareRef, input: Assignment): Promise<void> {
+export async function assignAssessor(
+  tx: Tx,
+  {appraisalId, shareId}: AppraisalShareRef,
+  input: Assignment,
+): Promise<void> {
   const seen = orNotFound(await findVisibleAppraisal(tx.db, tx.ability, appraisalId))
   const form = await appraisalForms.locked(tx, appraisalId, null)
   const all = await listAppraisalShares(tx.db, appraisalId)
@@ -91,24 +105,40 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: AppraisalSh
     const hierarchy = await loadHierarchyWithSuccessors(tx.db, form.unitId, seen, tx.today)
     const {unitId, startsOn, endsOn, days} = share
     const assigned = {officialId, office: null}
-    const places = resolveAppraisalSuperiors(hierarchy, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
+    const places = resolveAppraisalSuperiors(
+      hierarchy,
+      form.officialId,
+      {unitId, startsOn, endsOn, days, assessor: assigned},
+      assigned,
+    )
     await appraisalForms.update(tx, form, places)
   }
   const names = await loadOfficialAndUnitNames(tx.db, [share.assessorId, officialId], [])
-  await appraisalShares.change(tx, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
-    subject: appraisalSubject,
-    unitId: form.unitId,
-    before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
-    after: {assessor: names.get(officialId) ?? ''},
-    reason: input.reason,
-  })
+  await appraisalShares.change(
+    tx,
+    share,
+    {assessorId: officialId, assessorOffice: null, assigned: 1},
+    'assessor-assigned',
+    {
+      subject: appraisalSubject,
+      unitId: form.unitId,
+      before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
+      after: {assessor: names.get(officialId) ?? ''},
+      reason: input.reason,
+    },
+  )
 }
 
 /**
  * Checks that a new appraiser creates no cycle, by following the round's chain of appraisers upwards.
  * @throws Refusal invalid on `assessor` if the chain leads back to the official.
  */
-async function assertNoAssessorCycle(db: Reader, roundId: string, officialId: string, assessorId: string): Promise<void> {
+async function assertNoAssessorCycle(
+  db: Reader,
+  roundId: string,
+  officialId: string,
+  assessorId: string,
+): Promise<void> {
   const passed = new Set<string>()
   for (let at: string | null = assessorId; at !== null && !passed.has(at); ) {
     passed.add(at)
@@ -144,7 +174,9 @@ async function findHeadsInCycles(db: Reader, hierarchy: AppraisalHierarchy, day:
   const heads = [...new Set([...hierarchy.heads.values()].flatMap((spans) => spans.map(({officialId}) => officialId)))]
   const units = await loadUnitIdsByOfficial(db, heads)
   return findAssessorCycles(
-    new Map([...units].map(([id, unitId]) => [id, listSuperiorsOnDate(hierarchy, id, unitId, day)[0]?.officialId ?? null])),
+    new Map(
+      [...units].map(([id, unitId]) => [id, listSuperiorsOnDate(hierarchy, id, unitId, day)[0]?.officialId ?? null]),
+    ),
   )
 }
 

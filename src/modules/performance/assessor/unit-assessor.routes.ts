@@ -2,25 +2,25 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type PageReader, pageHead, type Routes, getPageReader, withdrawalForm} from '#web'
+import {type Ctx, formGroup, getPageReader, type PageReader, pageHead, type Routes, withdrawalForm} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
 import {listAppraisalShares} from '../appraisal/appraisal.store.ts'
-import {appraisalSubject, appraisalFormPath, appraisalSharePath} from '../appraisal/appraisal.ts'
+import {appraisalFormPath, appraisalSharePath, appraisalSubject} from '../appraisal/appraisal.ts'
 import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, translateFormTexts} from '../forms.ts'
 import {listAppraisableUnits} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {
-  unitAssessorWithdrawal,
   assignAssessor,
-  shareAssessorFields,
+  assignUnitAssessor,
   endUnitAssessor,
   endUnitAssessorFields,
-  assignUnitAssessor,
+  shareAssessorFields,
   unitAssessorFields,
+  unitAssessorWithdrawal,
 } from './assessor.actions.ts'
 import {listUnitAssessors} from './unit-assessor.store.ts'
-import {unitAssessorsPath, unitAssessorSubject} from './unit-assessor.ts'
+import {unitAssessorSubject, unitAssessorsPath} from './unit-assessor.ts'
 
 type UnitAssessorRow = Awaited<ReturnType<typeof listUnitAssessors>>[number]
 
@@ -74,7 +74,9 @@ export function unitAssessorRoutes(router: Routes, deps: Deps): void {
     flash: 'unitAssessor.said.named',
   })
   async function assignmentOf(ctx: Ctx) {
-    return orNotFound((await listUnitAssessors(deps.db, requireEditorAbility(ctx))).find(({id}) => id === ctx.params.id))
+    return orNotFound(
+      (await listUnitAssessors(deps.db, requireEditorAbility(ctx))).find(({id}) => id === ctx.params.id),
+    )
   }
   form('withdrawal', {
     path: `${unitAssessorsPath}/:id/withdrawal`,

@@ -66,7 +66,13 @@ export const buildCalibrationMenu = (round: string, {ability, t}: {ability: Abil
  */
 type OptionalTabs = {scores: boolean; honours: boolean}
 
-export function buildCalibrationTabs(current: string, round: string, ability: Ability, {scores, honours}: OptionalTabs, t: Translate) {
+export function buildCalibrationTabs(
+  current: string,
+  round: string,
+  ability: Ability,
+  {scores, honours}: OptionalTabs,
+  t: Translate,
+) {
   const tabs = [
     {href: appraisalProgressPath, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
     {href: scoreDistributionPath, key: 'spread', open: scores},

@@ -8,7 +8,12 @@ export const appraisalSteps = ['agree', 'score', 'review', 'tell', 'acknowledge'
 export type AppraisalStep = (typeof appraisalSteps)[number]
 
 /** The steps at which somebody other than HR can be reminded. */
-export const remindableAppraisalSteps = ['agree', 'score', 'review', 'acknowledge'] as const satisfies readonly AppraisalStep[]
+export const remindableAppraisalSteps = [
+  'agree',
+  'score',
+  'review',
+  'acknowledge',
+] as const satisfies readonly AppraisalStep[]
 
 /** Steps that end with a signature on the printed form, and the ability needed to record it. */
 export const paperSignaturePermissions = {review: 'transcribe', acknowledge: 'witness'} as const satisfies Partial<
@@ -30,7 +35,11 @@ export function getPendingAppraisalStep(state: AppraisalState, agreeing: boolean
 type RoundDeadlines = Pick<AppraisalRoundTable, 'agreedBy' | 'scoredBy' | 'reviewedBy' | 'acknowledgedBy'>
 
 /** Returns a step's due date. Results must be released by the deadline for acknowledging them. */
-export const getAppraisalStepDueDate = (step: AppraisalStep, {agreedBy, scoredBy, reviewedBy, acknowledgedBy}: RoundDeadlines): Day =>
+export const getAppraisalStepDueDate = (
+  step: AppraisalStep,
+  {agreedBy, scoredBy, reviewedBy, acknowledgedBy}: RoundDeadlines,
+): Day =>
   ({agree: agreedBy, score: scoredBy, review: reviewedBy, tell: acknowledgedBy, acknowledge: acknowledgedBy})[step]
 
-export const isAppraisalStepOverdue = (step: AppraisalStep, days: RoundDeadlines, today: Day): boolean => today > getAppraisalStepDueDate(step, days)
+export const isAppraisalStepOverdue = (step: AppraisalStep, days: RoundDeadlines, today: Day): boolean =>
+  today > getAppraisalStepDueDate(step, days)

@@ -4,13 +4,24 @@ import type {WrittenCell} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
-import {agreementTabs, coveragePath, type AgreementYearContext, buildAgreementYearLinks, loadAgreementYearContext} from '../dashboard/reading.ts'
 import {listRecentAgreementYears} from '../dashboard/year.store.ts'
+import {
+  type AgreementYearContext,
+  agreementTabs,
+  buildAgreementYearLinks,
+  coveragePath,
+  loadAgreementYearContext,
+} from '../dashboard/year-context.ts'
 import {formatWeight, fullWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {listVisibleAgreementsOfYear, type CoverageAgreement, type CoverageIndicator, listCascadeIndicators} from './coverage.store.ts'
-import {type CascadeNode, type IndicatorCoverage, calculateCascadeCoverage, sumUnassignedWeight} from './coverage.ts'
-import {cascadeIndicatorPath} from './hand-on.actions.ts'
+import {cascadeIndicatorPath} from './cascade.actions.ts'
+import {
+  type CoverageAgreement,
+  type CoverageIndicator,
+  listCascadeIndicators,
+  listVisibleAgreementsOfYear,
+} from './coverage.store.ts'
+import {type CascadeNode, calculateCascadeCoverage, type IndicatorCoverage, sumUnassignedWeight} from './coverage.ts'
 
 type CoveragePageData = {
   agreements: readonly CoverageAgreement[]
@@ -62,7 +73,10 @@ function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
         ? null
         : {
             tone: 'attention',
-            title: t('cascade.uncarried', {count: uncarried.length, weight: formatWeight(sumUnassignedWeight(covered))}),
+            title: t('cascade.uncarried', {
+              count: uncarried.length,
+              weight: formatWeight(sumUnassignedWeight(covered)),
+            }),
             text: null,
             items: uncarried.map(({indicator}) => ({text: `${indicator.number}. ${indicator.name}`, href: null})),
           },
@@ -74,7 +88,11 @@ function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
   }
 }
 
-function coveredRow({indicator, carriers, counts, reach}: CoverageEntry, canCascade: boolean, reader: AgreementYearContext) {
+function coveredRow(
+  {indicator, carriers, counts, reach}: CoverageEntry,
+  canCascade: boolean,
+  reader: AgreementYearContext,
+) {
   const {t} = reader
   const below = flattenCascade(carriers, 1)
   return {
@@ -103,7 +121,11 @@ const flattenCascade = (carriers: CoverageEntry['carriers'], depth: number): Fla
  * Builds the row of a cascaded indicator. Its name is omitted if it equals `above`, the name of the provincial
  * indicator.
  */
-const buildCascadedRow = ({agreement, indicator, depth}: FlatCascadeNode, above: string, {t, nameOf}: AgreementYearContext) => ({
+const buildCascadedRow = (
+  {agreement, indicator, depth}: FlatCascadeNode,
+  above: string,
+  {t, nameOf}: AgreementYearContext,
+) => ({
   id: indicator.id,
   href: agreementPath(agreement.id),
   by: nameOf(agreement),

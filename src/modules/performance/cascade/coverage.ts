@@ -42,7 +42,10 @@ export function calculateCascadeCoverage<I extends CascadeIndicatorRef, A extend
       const carriers = under(indicator.id, [indicator.id])
       const levels = collectAgreements(carriers)
       const counts = Object.fromEntries(
-        lowerLevels.map((level) => [level, new Set(levels.filter((each) => each.level === level).map(({id}) => id)).size]),
+        lowerLevels.map((level) => [
+          level,
+          new Set(levels.filter((each) => each.level === level).map(({id}) => id)).size,
+        ]),
       ) as IndicatorCoverage<I, A>['counts']
       return {indicator, carriers, counts, reach: lowerLevels.findLast((level) => counts[level] > 0) ?? null}
     })
@@ -50,8 +53,10 @@ export function calculateCascadeCoverage<I extends CascadeIndicatorRef, A extend
 
 const collectAgreements = <I extends CascadeIndicatorRef, A extends {id: string; level: AgreementLevel}>(
   carriers: readonly CascadeNode<I, A>[],
-): {id: string; level: AgreementLevel}[] => carriers.flatMap((each) => [each.agreement, ...collectAgreements(each.carriers)])
+): {id: string; level: AgreementLevel}[] =>
+  carriers.flatMap((each) => [each.agreement, ...collectAgreements(each.carriers)])
 
 /** Returns the total weight of the indicators that are not cascaded to anyone, in hundredths of a percent. */
-export const sumUnassignedWeight = (covered: readonly {indicator: CascadeIndicatorRef; reach: LowestCascadeLevel}[]): number =>
-  covered.reduce((sum, {indicator, reach}) => sum + (reach === null ? indicator.weight : 0), 0)
+export const sumUnassignedWeight = (
+  covered: readonly {indicator: CascadeIndicatorRef; reach: LowestCascadeLevel}[],
+): number => covered.reduce((sum, {indicator, reach}) => sum + (reach === null ? indicator.weight : 0), 0)

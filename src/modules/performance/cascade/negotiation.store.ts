@@ -8,7 +8,12 @@ import {type CascadeDeviation, listDeviations, type ProposedAgreementTerms} from
 export const deleteCascadedWeight = (db: Writer, agreementId: string, parentId: string) =>
   db.deleteFrom('askedIndicator').where('agreementId', '=', agreementId).where('parentId', '=', parentId).execute()
 
-export async function saveCascadedWeight(db: Writer, agreementId: string, parentId: string, weight: number): Promise<void> {
+export async function saveCascadedWeight(
+  db: Writer,
+  agreementId: string,
+  parentId: string,
+  weight: number,
+): Promise<void> {
   await deleteCascadedWeight(db, agreementId, parentId)
   await db.insertInto('askedIndicator').values({agreementId, parentId, weight}).execute()
 }

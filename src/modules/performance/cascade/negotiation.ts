@@ -5,7 +5,7 @@ import {formatIndicatorTargets} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
-import {fractionText, getTargetsForPeriod, parseYearlyTargets, fullYearPeriod} from '../indicator/measurement.ts'
+import {fractionText, fullYearPeriod, getTargetsForPeriod, parseYearlyTargets} from '../indicator/measurement.ts'
 import {convertTargetsToScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
@@ -25,9 +25,18 @@ export type CascadeDeviation = {name: string; term: string; asked: string; offer
 
 type Term = Omit<CascadeDeviation, 'name'>
 
-function compareTargets(cascaded: CascadedIndicator, offered: IndicatorTable, agreement: AgreementTable, t: Translate): Term[] {
+function compareTargets(
+  cascaded: CascadedIndicator,
+  offered: IndicatorTable,
+  agreement: AgreementTable,
+  t: Translate,
+): Term[] {
   const compare = (period: number): Term => {
-    const cascadedTargets = convertTargetsToScale(getTargetsForPeriod(cascaded, period), cascaded.scale, agreement.scale)
+    const cascadedTargets = convertTargetsToScale(
+      getTargetsForPeriod(cascaded, period),
+      cascaded.scale,
+      agreement.scale,
+    )
     const offeredTargets = getTargetsForPeriod(offered, period)
     const sign = cascaded.direction === 'falling' ? -1 : 1
     return {
@@ -46,7 +55,12 @@ function compareTargets(cascaded: CascadedIndicator, offered: IndicatorTable, ag
   return [year, ...periods.map(compare).filter((term) => term.asked !== year.asked || term.offered !== year.offered)]
 }
 
-function compareTerms(cascaded: CascadedIndicator, offered: IndicatorTable, agreement: AgreementTable, t: Translate): Term[] {
+function compareTerms(
+  cascaded: CascadedIndicator,
+  offered: IndicatorTable,
+  agreement: AgreementTable,
+  t: Translate,
+): Term[] {
   const term = (field: string, describe: (row: IndicatorTable) => string): Term => ({
     term: t(`agreement.field.${field}`),
     asked: describe({...cascaded, weight: cascaded.askedWeight ?? offered.weight}) || '-',
@@ -67,7 +81,11 @@ function compareTerms(cascaded: CascadedIndicator, offered: IndicatorTable, agre
  * Lists every term in which an agreement differs from its cascaded indicators, and every cascaded indicator that it
  * omits.
  */
-export const listDeviations = (cascaded: readonly CascadedIndicator[], {agreement, indicators}: ProposedAgreementTerms, t: Translate): CascadeDeviation[] =>
+export const listDeviations = (
+  cascaded: readonly CascadedIndicator[],
+  {agreement, indicators}: ProposedAgreementTerms,
+  t: Translate,
+): CascadeDeviation[] =>
   cascaded.flatMap((parent) => {
     const offered = indicators.find((row) => row.parentId === parent.id && !isIndicatorDropped(row))
     if (offered) return compareTerms(parent, offered, agreement, t).map((term) => ({name: parent.name, ...term}))

@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
 import {parseIndicatorFraction} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
@@ -16,14 +16,22 @@ function assessedFigures(
 ) {
   const fraction = parseIndicatorFraction(indicator)
   if (!fraction || denominator === null) return {value, numerator: null, denominator: null}
-  return {value, numerator: multiplyDivideRounded(value, denominator, fraction.multiplier * indicatorValueScale), denominator}
+  return {
+    value,
+    numerator: multiplyDivideRounded(value, denominator, fraction.multiplier * indicatorValueScale),
+    denominator,
+  }
 }
 
 /**
  * Loads, by parent indicator ID, the cascaded indicators with their submitted results for a period. No permission
  * filter applies, so that every user gets the same combined figure.
  */
-export async function loadCascadedResults(db: Reader, agreementIds: string[], period: number): Promise<Map<string, CascadedResult[]>> {
+export async function loadCascadedResults(
+  db: Reader,
+  agreementIds: string[],
+  period: number,
+): Promise<Map<string, CascadedResult[]>> {
   const rows = await db
     .selectFrom('indicator as parent')
     .innerJoin('indicator', 'indicator.parentId', 'parent.id')
@@ -60,5 +68,7 @@ export async function loadCascadedResults(db: Reader, agreementIds: string[], pe
     isSent: resultId !== null,
     notDue: resultId !== null && score === null,
   }))
-  return new Map([...Map.groupBy(carriers, ({parentId}) => parentId)].map(([id, all]) => [id, filterHighestLevelResults(all)]))
+  return new Map(
+    [...Map.groupBy(carriers, ({parentId}) => parentId)].map(([id, all]) => [id, filterHighestLevelResults(all)]),
+  )
 }

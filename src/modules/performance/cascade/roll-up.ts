@@ -1,8 +1,8 @@
 // Rolls up the results that lower agreements reported on cascaded indicators into a result for the parent indicator.
 import {isStorableIndicatorValue} from '../decimal.ts'
 import {agreementLevels} from '../framework/framework.ts'
-import {type ResultFigures, isPercentageIndicator} from '../indicator/figures.ts'
-import {divideToTargetPrecision, parseIndicatorFraction, calculateFractionValue} from '../indicator/measurement.ts'
+import {isPercentageIndicator, type ResultFigures} from '../indicator/figures.ts'
+import {calculateFractionValue, divideToTargetPrecision, parseIndicatorFraction} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable, RollUpMethod} from '../tables.ts'
 
 export const rollUpMethods = ['sum', 'mean', 'weighted'] as const satisfies RollUpMethod[]
@@ -20,7 +20,8 @@ export type RollUpResult = ResultFigures & {rollUp: RollUpMethod}
 const normaliseMeasure = (measure: string): string => measure.replace(/\s/g, '').toLowerCase()
 
 export const hasComparableMeasure = (indicator: IndicatorTable, {measure, direction}: CascadedResult): boolean =>
-  normaliseMeasure(measure) === normaliseMeasure(indicator.measure) && (direction === 'yes-no') === (indicator.direction === 'yes-no')
+  normaliseMeasure(measure) === normaliseMeasure(indicator.measure) &&
+  (direction === 'yes-no') === (indicator.direction === 'yes-no')
 
 /**
  * Keeps only the results of the highest level present, because an agency's figure already includes those of its groups
@@ -42,8 +43,10 @@ export const lacksFractionParts = (indicator: IndicatorTable, {value, denominato
   indicator.rollUp === 'sum' && parseIndicatorFraction(indicator) !== null && value !== null && denominator === null
 
 /** Lists the cascaded results whose values can be rolled up. A missing value is omitted rather than counted as zero. */
-export const listCombinableResults = (indicator: IndicatorTable, carriers: readonly CascadedResult[]): CascadedResult[] =>
-  withValue(indicator, carriers).filter((carrier) => !lacksFractionParts(indicator, carrier))
+export const listCombinableResults = (
+  indicator: IndicatorTable,
+  carriers: readonly CascadedResult[],
+): CascadedResult[] => withValue(indicator, carriers).filter((carrier) => !lacksFractionParts(indicator, carrier))
 
 const total = (rows: readonly CascadedResult[], of: (row: CascadedResult) => bigint): bigint =>
   rows.reduce((sum, row) => sum + of(row), 0n)
@@ -80,15 +83,24 @@ export function calculateRollUps(indicator: IndicatorTable, carriers: readonly C
         total(rows, weightOf),
       ),
     )
-  const figures = {sum: sumResults(indicator, rows), mean: meanBy(() => 1n), weighted: meanBy(({weight}) => BigInt(weight))}
+  const figures = {
+    sum: sumResults(indicator, rows),
+    mean: meanBy(() => 1n),
+    weighted: meanBy(({weight}) => BigInt(weight)),
+  }
   return rollUpMethods.flatMap((rollUp) => {
     const offer = figures[rollUp]
-    return offer && Object.values(offer).every((figure) => isStorableIndicatorValue(figure ?? 0)) ? [{...offer, rollUp}] : []
+    return offer && Object.values(offer).every((figure) => isStorableIndicatorValue(figure ?? 0))
+      ? [{...offer, rollUp}]
+      : []
   })
 }
 
-export const calculateRollUpByMethod = (method: RollUpMethod | null | undefined, indicator: IndicatorTable, carriers: readonly CascadedResult[]) =>
-  calculateRollUps(indicator, carriers).find(({rollUp}) => rollUp === method)
+export const calculateRollUpByMethod = (
+  method: RollUpMethod | null | undefined,
+  indicator: IndicatorTable,
+  carriers: readonly CascadedResult[],
+) => calculateRollUps(indicator, carriers).find(({rollUp}) => rollUp === method)
 
 /**
  * Lists the cascaded results that a parent's result does not reflect: either the roll-up omitted them, or no roll-up
@@ -102,6 +114,7 @@ export function findUnreflectedResults(
   // Results of groups and individuals count only if the signed agreement specifies a roll-up.
   const rows = withValue(indicator, carriers).filter(({level}) => indicator.rollUp || level === 'agency')
   const isSame = ({value}: ResultFigures) => value === result.value
-  if (result.rollUp || calculateRollUps(indicator, rows).some(isSame)) return rows.filter((row) => lacksFractionParts(indicator, row))
+  if (result.rollUp || calculateRollUps(indicator, rows).some(isSame))
+    return rows.filter((row) => lacksFractionParts(indicator, row))
   return rows.every(isSame) ? [] : rows
 }

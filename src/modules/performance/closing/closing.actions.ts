@@ -1,8 +1,8 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {
-  createApprovalAuthority,
   correctEarlierApproval,
+  createApprovalAuthority,
   findPaperApproval,
   resolveProposalDate,
   submitForApproval,
@@ -17,7 +17,7 @@ import {problemAt} from '#web/fields'
 import {amendResultNotice, readClosingEdition} from './amendment.ts'
 import {findClosing, readClosingRequests} from './closing.store.ts'
 import {buildResultNotice, printedScore, readAgencyScores} from './closing.text.ts'
-import {type ClosingKey, closingAct, closingMatter, closingSubject, agreementClosings} from './closing.ts'
+import {agreementClosings, type ClosingKey, closingAct, closingMatter, closingSubject} from './closing.ts'
 
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
 export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<string> {
@@ -51,7 +51,12 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
   const previous = requests.approved[0]?.closedOn
   const problems = [
     ...validateAmendmentReason(requests, input),
-    ...validateDay(earlier ? 'doneOn' : 'proposedOn', earlier?.doneOn ?? resolveProposalDate(tx, input), closing, previous),
+    ...validateDay(
+      earlier ? 'doneOn' : 'proposedOn',
+      earlier?.doneOn ?? resolveProposalDate(tx, input),
+      closing,
+      previous,
+    ),
   ]
   if (problems.length > 0) throw invalid(problems)
   agreementClosings.tell(tx, closing, 'proposed', note ? {reason: note} : {})

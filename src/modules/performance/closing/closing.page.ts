@@ -1,14 +1,27 @@
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {parseDecisionContent, describeDocumentRequests, listRequestDifferences, buildApprovalRequest, toDocumentView} from '#services/approvals'
+import {
+  buildApprovalRequest,
+  describeDocumentRequests,
+  listRequestDifferences,
+  parseDecisionContent,
+  toDocumentView,
+} from '#services/approvals'
 import {loadTimeline} from '#services/history'
 import type {Lang} from '#thai'
-import {callout, pageHead, loadRecordPanels} from '#web'
+import {callout, loadRecordPanels, pageHead} from '#web'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {closingApproval} from './closing.paper.ts'
 import {readClosingRequests} from './closing.store.ts'
 import {readAgencyScores, readClosingWarnings} from './closing.text.ts'
-import {type AgreementClosing, type ClosingKey, closingPath, closingSubject, closingTitle, resultNoticePath} from './closing.ts'
+import {
+  type AgreementClosing,
+  type ClosingKey,
+  closingPath,
+  closingSubject,
+  closingTitle,
+  resultNoticePath,
+} from './closing.ts'
 
 export const closingCrumbs = ({fiscalYear}: ClosingKey, t: Translate) => [
   {label: t('agreement.many'), href: `${agreementsPath}?year=${fiscalYear}`},
@@ -26,7 +39,9 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Agreement
   const requests = await readClosingRequests(db, id)
   const {open, approved} = requests
   const current = open ?? approved[0]
-  const document = current ? parseDecisionContent(current) : orNotFound(await buildApprovalRequest(db, closingApproval, id)).document
+  const document = current
+    ? parseDecisionContent(current)
+    : orNotFound(await buildApprovalRequest(db, closingApproval, id)).document
   const differences = current ? await listRequestDifferences(deps, db, current) : []
   const {agencies} = await readAgencyScores(db, closing)
   const history = await loadTimeline(deps, caller, closingSubject, id, lang)

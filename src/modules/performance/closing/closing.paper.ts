@@ -1,17 +1,22 @@
 // The approval request for the year-end score sheet (closing sheet), and each agency's printed result notice.
 import {type Reader, translator} from '#core'
-import {type ApprovalKind, toDocumentView, listDecisionSteps, yearlyDocumentRoutes} from '#services/approvals'
+import {type ApprovalKind, listDecisionSteps, toDocumentView, yearlyDocumentRoutes} from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {proposeAgreementClosing} from './closing.actions.ts'
-import {type FinalScore, findClosing, readFrozenNotices, readClosingRequests} from './closing.store.ts'
+import {type FinalScore, findClosing, readClosingRequests, readFrozenNotices} from './closing.store.ts'
 import {buildClosingRequest, readClosingWarnings} from './closing.text.ts'
-import {closingPath, closingSubject, agreementClosings, type AgencyResultNotice, readClosingNotice} from './closing.ts'
+import {type AgencyResultNotice, agreementClosings, closingPath, closingSubject, readClosingNotice} from './closing.ts'
 
 export const resultNoticeView = 'performance/closing/notice'
 
-export const buildNoticeSheet = (agreementId: string, notice: AgencyResultNotice, signature: string[], signedOn?: Day | null) => ({
+export const buildNoticeSheet = (
+  agreementId: string,
+  notice: AgencyResultNotice,
+  signature: string[],
+  signedOn?: Day | null,
+) => ({
   ...notice,
   crumbs: [],
   back: agreementPath(agreementId),
@@ -61,6 +66,10 @@ export const closingApproval: ApprovalKind = {
     }))
   },
   ended: async (tx, id, {state}) =>
-    agreementClosings.tell(tx, await agreementClosings.locked(tx, id, null), state === 'approved' ? 'approved' : 'returned'),
+    agreementClosings.tell(
+      tx,
+      await agreementClosings.locked(tx, id, null),
+      state === 'approved' ? 'approved' : 'returned',
+    ),
   reopen: async (tx, id) => agreementClosings.tell(tx, await agreementClosings.locked(tx, id, null), 'proposed'),
 }

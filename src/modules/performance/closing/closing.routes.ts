@@ -4,22 +4,22 @@ import {findRootUnitId} from '#modules/compliance'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
 import {draftCallout, showDocument, showDraftDocument} from '#services/documents'
 import {type Ctx, type DefinePages, formGroup, loadById, show} from '#web'
-import {loadRequestedAgreement} from '../agreement/agreement-of.routes.ts'
-import {loadAgreementYearContext} from '../dashboard/reading.ts'
-import {scoreAgreements} from '../dashboard/standing.ts'
+import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
+import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
+import {loadAgreementYearContext} from '../dashboard/year-context.ts'
 import {beginAgreementClosing, proposeAgreementClosing} from './closing.actions.ts'
 import {closingCrumbs, closingPage} from './closing.page.ts'
-import {buildNoticeSheet, resultNoticeView, readSignedNotice} from './closing.paper.ts'
+import {buildNoticeSheet, readSignedNotice, resultNoticeView} from './closing.paper.ts'
 import {buildResultNotice, readClosingWarnings} from './closing.text.ts'
 import {
   type AgreementClosing,
+  agreementClosings,
   type ClosingKey,
   closingAct,
   closingMatter,
   closingPath,
   closingSubject,
-  agreementClosings,
   closingTitle,
   newClosingPath,
   resultNoticePath,
@@ -69,5 +69,10 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   if (!scored || level !== 'agency') throw notFound()
   if (scored.final)
     return showDocument(ctx, deps, resultNoticeView, orNotFound(await readSignedNotice(deps.db, scored.final)))
-  await showDraftDocument(ctx, deps, resultNoticeView, buildNoticeSheet(id, buildResultNotice({...scored, name: unitName}), []))
+  await showDraftDocument(
+    ctx,
+    deps,
+    resultNoticeView,
+    buildNoticeSheet(id, buildResultNotice({...scored, name: unitName}), []),
+  )
 }

@@ -15,7 +15,8 @@ export const findClosing = (db: Reader, key: ClosingKey | {id: string}) =>
     .executeTakeFirst()
 
 /** Reads the approval requests of a closing sheet, latest first. */
-export const readClosingRequests = (db: Reader, closingId: string) => readDocumentRequests(db, closingSubject, closingId)
+export const readClosingRequests = (db: Reader, closingId: string) =>
+  readDocumentRequests(db, closingSubject, closingId)
 
 /** Reads the scores of these agreements from the latest approved edition of their year's closing sheet. */
 export async function readFinalScores(

@@ -3,7 +3,7 @@ import {findRootUnitId} from '#modules/compliance'
 import type {ReadTasks, Task} from '#services/tasks'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
-import {findClosing, readRecentNotices, readClosingRequests} from './closing.store.ts'
+import {findClosing, readClosingRequests, readRecentNotices} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath, resultNoticePath} from './closing.ts'
 

@@ -2,20 +2,20 @@
 import {type Reader, type Translate, translator} from '#core'
 import {pluckIds} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {type ApprovalKind, markAmendment, createNameFreezer, toDocumentBlocks} from '#services/approvals'
+import {type ApprovalKind, createNameFreezer, markAmendment, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
-import {type ScoredAgreement, scoreAgreements} from '../dashboard/standing.ts'
+import {type ScoredAgreement, scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
-import {formatWeight, scoreUnitsPerPoint, fullWeight} from '../decimal.ts'
+import {formatWeight, fullWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
 import {buildScoreChanges, type ClosingEdition, readClosingEdition} from './amendment.ts'
 import {findClosing, readClosingRequests} from './closing.store.ts'
-import {type ClosingKey, closingMatter, closingTitle, type AgencyResultNotice} from './closing.ts'
+import {type AgencyResultNotice, type ClosingKey, closingMatter, closingTitle} from './closing.ts'
 
 const thai = translator('th')
 
@@ -31,7 +31,10 @@ export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: Closing
     .orderBy('agreement.id')
     .execute()
   const signed = rows.filter(({state}) => state === 'signed')
-  const scored = scoreAgreements(await loadAgreementScoringData(db, null, {ids: pluckIds(signed)}), fiscalYearEnd(fiscalYear))
+  const scored = scoreAgreements(
+    await loadAgreementScoringData(db, null, {ids: pluckIds(signed)}),
+    fiscalYearEnd(fiscalYear),
+  )
   const nameOf = ({agreement}: ScoredAgreement) => signed.find(({id}) => id === agreement.id)?.unitName ?? ''
   return {
     agencies: scored.map((each): AgencyScore => ({...each, name: nameOf(each)})),

@@ -2,7 +2,7 @@
 // The row only identifies the sheet. Its approval requests hold the texts, states, dates and signatures.
 
 import {z} from 'zod'
-import {entity, buildNameLookup, translator} from '#core'
+import {buildNameLookup, entity, translator} from '#core'
 import {frozenJsonReader} from '#lib'
 import {proposerActions} from '#services/approvals'
 import {documentBodySchema} from '#services/documents'

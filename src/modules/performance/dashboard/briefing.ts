@@ -4,7 +4,7 @@ import {agreementSubject} from '../agreement/agreement.ts'
 import {countOverdueReportsByUnit, listRecentOutdatedReports} from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
 import {loadProvinceAgreementScores} from './province-scores.ts'
-import {dashboardPath as href} from './reading.ts'
+import {dashboardPath as href} from './year-context.ts'
 
 /**
  * Builds the Monday briefing's items on agreements: agencies with overdue reports, outdated reports, and the number of

@@ -1,6 +1,6 @@
 import {can, type Module, type Translate} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
+import {buildOverviewCard, type OverviewCard, unrecordedCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import {pageHead} from '#web'
 import {buildGaugeChart} from '#web/charts'
@@ -11,11 +11,17 @@ import {frameworkName} from '../framework/framework.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
 import {buildOutdatedReportNotice} from '../report/outdated.ts'
-import {formatWeightNotDue, agreementReportPath} from '../report/report.ts'
+import {agreementReportPath, formatWeightNotDue} from '../report/report.ts'
 import {buildDashboardIndicatorRow, describeScoreSource, formatIndicatorStatus} from './indicator-row.ts'
 import {loadProvinceAgreementScores} from './province-scores.ts'
-import {agreementTabs, coveragePath, dashboardPath, type AgreementYearContext, buildAgreementYearLinks} from './reading.ts'
-import {rankAtRiskIndicators, isScoredAgreementSigned, type ScoredAgreement} from './standing.ts'
+import {isScoredAgreementSigned, rankAtRiskIndicators, type ScoredAgreement} from './scoring.ts'
+import {
+  type AgreementYearContext,
+  agreementTabs,
+  buildAgreementYearLinks,
+  coveragePath,
+  dashboardPath,
+} from './year-context.ts'
 
 const maxCardIndicators = 3
 const maxAgencies = 4
@@ -81,7 +87,11 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Ove
 /**
  * Builds the dashboard's cards: the selected agreement and, if there are any agencies, those with the lowest scores.
  */
-function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {t, nameOf}: AgreementYearContext): OverviewCard[] {
+function dashboardCards(
+  chosen: ScoredAgreement,
+  scored: readonly ScoredAgreement[],
+  {t, nameOf}: AgreementYearContext,
+): OverviewCard[] {
   const weight = t('dashboard.reportedWeight', {weight: formatWeight(chosen.reported)})
   const own = {...agreementCard(chosen, '#indicators', t), note: {label: weight, href: null}}
   const agencies = scored.filter((each) => each.agreement.level !== 'province' && each !== chosen)
@@ -111,7 +121,10 @@ function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
     .filter(Boolean)
     .join(' · ')
   const chart = buildGaugeChart(title, rows.slice(0, maxAgencies))
-  return [own, buildOverviewCard({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart})]
+  return [
+    own,
+    buildOverviewCard({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart}),
+  ]
 }
 
 export type AgreementDashboardData = {
@@ -127,7 +140,8 @@ const maxAtRiskIndicators = 5
 /** How many indicators of a signed agreement still lack a result for the period that ended last. */
 const countOverdueResults = (each: ScoredAgreement): number => (isScoredAgreementSigned(each) ? each.awaited : 0)
 
-const isDue = (each: ScoredAgreement): boolean => isScoredAgreementSigned(each) && each.ended !== null && each.measured.length > 0
+const isDue = (each: ScoredAgreement): boolean =>
+  isScoredAgreementSigned(each) && each.ended !== null && each.measured.length > 0
 
 export function dashboardPage({scored, chosen, years}: AgreementDashboardData, reader: AgreementYearContext) {
   const {year, t} = reader
@@ -152,7 +166,11 @@ export function dashboardPage({scored, chosen, years}: AgreementDashboardData, r
 }
 
 /** Links to other agreements at the same level. A province may have one with each body that assesses it. */
-function buildOtherAgreementLinks(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | null, {lang, year}: AgreementYearContext) {
+function buildOtherAgreementLinks(
+  scored: readonly ScoredAgreement[],
+  chosen: ScoredAgreement | null,
+  {lang, year}: AgreementYearContext,
+) {
   const same = scored.filter(({agreement}) => agreement.level === 'province' && chosen?.agreement.level === 'province')
   if (same.length < 2) return []
   return same.map(({agreement}) => ({
@@ -166,7 +184,11 @@ function buildOtherAgreementLinks(scored: readonly ScoredAgreement[], chosen: Sc
  * Builds the summary of the selected agreement: its key figures, its weakest indicators, and the status of the
  * lower-level agreements.
  */
-export function buildAgreementSummary(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], reader: AgreementYearContext) {
+export function buildAgreementSummary(
+  chosen: ScoredAgreement,
+  scored: readonly ScoredAgreement[],
+  reader: AgreementYearContext,
+) {
   const {lang, t, nameOf} = reader
   const {agreement, measured} = chosen
   const endangered = rankAtRiskIndicators(measured).slice(0, maxAtRiskIndicators)

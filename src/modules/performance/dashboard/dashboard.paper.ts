@@ -5,17 +5,22 @@ import {type Reader, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {formatDay} from '#thai'
-import {formatScore, scoreUnitsPerPoint, indicatorValueScale, scoreInHundredths, fullWeight} from '../decimal.ts'
+import {formatScore, fullWeight, indicatorValueScale, scoreInHundredths, scoreUnitsPerPoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
-import {getTargetsForPeriod, parseYearlyTargets, fullYearPeriod} from '../indicator/measurement.ts'
+import {fullYearPeriod, getTargetsForPeriod, parseYearlyTargets} from '../indicator/measurement.ts'
 import {highestScore, levelPoints} from '../indicator/score.ts'
 import {getReportVerificationState} from '../report/report.ts'
 import {type AgreementDashboardData, buildAgreementSummary} from './dashboard.page.ts'
-import {buildDashboardIndicatorRow, describeScoreSource, formatIndicatorStatus, formatTopTarget, formatIndicatorValue} from './indicator-row.ts'
-import {dashboardPath, type AgreementYearContext} from './reading.ts'
-import type {MeasuredIndicator, ScoredAgreement} from './standing.ts'
-
+import {
+  buildDashboardIndicatorRow,
+  describeScoreSource,
+  formatIndicatorStatus,
+  formatIndicatorValue,
+  formatTopTarget,
+} from './indicator-row.ts'
+import type {MeasuredIndicator, ScoredAgreement} from './scoring.ts'
+import {type AgreementYearContext, dashboardPath} from './year-context.ts'
 
 /**
  * Converts a fixed-point integer to a numeric cell that a spreadsheet can calculate with. `one` is the integer that
@@ -102,8 +107,11 @@ function buildIndicatorCells(
   const highest = isNumber ? getTargetsForPeriod(indicator, period).at(-1) : undefined
   const change = outdated?.changes.get(indicator.id)
   const reported =
-    last?.assessment && t('dashboard.assessedValue', {value: formatIndicatorValue(last.assessment.reportedValue, indicator, t)})
-  const state = last ? [t(`agreement.report.${getReportVerificationState(last)}`), reported].filter(Boolean).join(' · ') : null
+    last?.assessment &&
+    t('dashboard.assessedValue', {value: formatIndicatorValue(last.assessment.reportedValue, indicator, t)})
+  const state = last
+    ? [t(`agreement.report.${getReportVerificationState(last)}`), reported].filter(Boolean).join(' · ')
+    : null
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),
@@ -114,7 +122,11 @@ function buildIndicatorCells(
     indicator.measure,
     highest === undefined ? formatTopTarget(indicator, period, t) : toNumberCell(highest, indicatorValueScale),
     last ? last.period : null,
-    last ? (isNumber && last.value !== null ? toNumberCell(last.value, indicatorValueScale) : formatIndicatorValue(last.value, indicator, t)) : null,
+    last
+      ? isNumber && last.value !== null
+        ? toNumberCell(last.value, indicatorValueScale)
+        : formatIndicatorValue(last.value, indicator, t)
+      : null,
     last ? toNumberCell(scoreInHundredths(last.score), 100) : null,
     formatIndicatorStatus(measured, 'standing', t),
     change ? `${t('agreement.outdated.badge')}: ${t(change.key, change.values)}` : state,
@@ -123,7 +135,11 @@ function buildIndicatorCells(
 
 const thai = translator('th')
 
-export function dashboardDocument({scored}: AgreementDashboardData, chosen: ScoredAgreement, context: AgreementYearContext) {
+export function dashboardDocument(
+  {scored}: AgreementDashboardData,
+  chosen: ScoredAgreement,
+  context: AgreementYearContext,
+) {
   const reader: AgreementYearContext = {...context, t: thai, lang: 'th'}
   const {year, today, nameOf} = reader
   const {agreement, score, measured} = chosen

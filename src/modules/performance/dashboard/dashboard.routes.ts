@@ -5,12 +5,12 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {buildPendingReportsList} from '../report/waiting.ts'
-import {type AgreementDashboardData, dashboardPage, buildLastYearScoreCards} from './dashboard.page.ts'
+import {type AgreementDashboardData, buildLastYearScoreCards, dashboardPage} from './dashboard.page.ts'
 import {dashboardDocument, dashboardSheet} from './dashboard.paper.ts'
 import {loadProvinceAgreementScores} from './province-scores.ts'
-import {dashboardPath, loadAgreementYearContext} from './reading.ts'
-import {scoreAgreements} from './standing.ts'
-import {loadAgreementScoringData, listRecentAgreementYears} from './year.store.ts'
+import {scoreAgreements} from './scoring.ts'
+import {listRecentAgreementYears, loadAgreementScoringData} from './year.store.ts'
+import {dashboardPath, loadAgreementYearContext} from './year-context.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -23,7 +23,11 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
       return {
         ...dashboardPage(read, reader),
         lastYear: isPresent
-          ? buildLastYearScoreCards('last-year', await loadProvinceAgreementScores(deps.db, ability, today, read.scored), t)
+          ? buildLastYearScoreCards(
+              'last-year',
+              await loadProvinceAgreementScores(deps.db, ability, today, read.scored),
+              t,
+            )
           : [],
         waiting: isPresent ? await buildPendingReportsList(deps.db, reader, 'read') : null,
       }

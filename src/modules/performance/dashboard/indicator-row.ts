@@ -2,11 +2,16 @@
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
-import {type IndicatorTargetColumns, getTargetsForPeriod, usesYearTargets, fullYearPeriod} from '../indicator/measurement.ts'
+import {
+  fullYearPeriod,
+  getTargetsForPeriod,
+  type IndicatorTargetColumns,
+  usesYearTargets,
+} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore, lowestScore} from '../indicator/score.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
-import type {MeasuredIndicator, ScoredAgreement, IndicatorStatus} from './standing.ts'
+import type {IndicatorStatus, MeasuredIndicator, ScoredAgreement} from './scoring.ts'
 import type {YearIndicator, YearResult} from './year.store.ts'
 
 /** The dimensions of an indicator's sparkline, in SVG units. */
@@ -54,13 +59,24 @@ const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Tra
  * Formats an indicator's status with the messages under `dashboard.standing` or `dashboard.why`, and adds the weak last
  * result of an overdue indicator.
  */
-export const formatIndicatorStatus = (measured: MeasuredIndicator, keyPrefix: 'standing' | 'why', t: Translate): string =>
-  [t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}), describeOverdueWeakness(measured, t)]
+export const formatIndicatorStatus = (
+  measured: MeasuredIndicator,
+  keyPrefix: 'standing' | 'why',
+  t: Translate,
+): string =>
+  [
+    t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}),
+    describeOverdueWeakness(measured, t),
+  ]
     .filter(Boolean)
     .join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
-export function formatIndicatorValue(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
+export function formatIndicatorValue(
+  value: number | null,
+  {direction}: Pick<YearIndicator, 'direction'>,
+  t: Translate,
+): string {
   if (value === null) return t('dashboard.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
   return formatValue(value)

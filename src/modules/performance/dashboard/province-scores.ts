@@ -1,6 +1,6 @@
 import type {Ability, Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {isScoredAgreementSigned, type ScoredAgreement, scoreAgreements} from './standing.ts'
+import {isScoredAgreementSigned, type ScoredAgreement, scoreAgreements} from './scoring.ts'
 import {loadAgreementScoringData} from './year.store.ts'
 
 /**
@@ -8,7 +8,12 @@ import {loadAgreementScoringData} from './year.store.ts'
  * `lastYear` holds the previous year's signed agreements, because a year's final report arrives after it ends. Pass
  * `known` if this year's agreements are already loaded.
  */
-export async function loadProvinceAgreementScores(db: Reader, ability: Ability, today: Day, known?: readonly ScoredAgreement[]) {
+export async function loadProvinceAgreementScores(
+  db: Reader,
+  ability: Ability,
+  today: Day,
+  known?: readonly ScoredAgreement[],
+) {
   const scoresOf = async (year: number) =>
     scoreAgreements(await loadAgreementScoringData(db, ability, {year, levels: ['province']}), today)
   const present =

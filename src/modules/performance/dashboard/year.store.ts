@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, sqlTrue, type Reader, visible} from '#core'
+import {type Ability, type Reader, sqlTrue, visible} from '#core'
 import {type FinalScore, readFinalScores} from '../closing/closing.store.ts'
 import type {AgreementLevel} from '../framework/framework.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
@@ -141,7 +141,11 @@ async function loadSubmittedResults(db: Reader, ability: Viewer, query: Dashboar
 }
 
 /** Loads agreements with their indicators, submitted results and final scores, in a fixed number of queries. */
-export async function loadAgreementScoringData(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<AgreementScoringData> {
+export async function loadAgreementScoringData(
+  db: Reader,
+  ability: Viewer,
+  query: DashboardYearQuery,
+): Promise<AgreementScoringData> {
   const agreements = await loadAgreements(db, ability, query)
   if (agreements.length === 0) return {agreements, indicators: [], results: [], outdated: []}
   return {

@@ -6,11 +6,10 @@ import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
-import {listScoreCaveats, formatIndicatorValue} from './indicator-row.ts'
-import {type AgreementYearContext, loadAgreementYearContext} from './reading.ts'
-import {type MeasuredIndicator, type ScoredAgreement, scoreAgreements} from './standing.ts'
+import {formatIndicatorValue, listScoreCaveats} from './indicator-row.ts'
+import {type MeasuredIndicator, type ScoredAgreement, scoreAgreements} from './scoring.ts'
 import {findAgreementSeriesKey, loadAgreementScoringData} from './year.store.ts'
-
+import {type AgreementYearContext, loadAgreementYearContext} from './year-context.ts'
 
 /**
  * The score as a share of the highest possible, in hundredths of a percent, because scales can differ between years.

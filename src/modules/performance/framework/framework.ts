@@ -36,9 +36,11 @@ type Framework = {framework: string; name: Record<Lang, string>; levels: Agreeme
 
 export const agreementFrameworks = table as readonly Framework[]
 
-const findFramework = (framework: string): Framework | undefined => agreementFrameworks.find((each) => each.framework === framework)
+const findFramework = (framework: string): Framework | undefined =>
+  agreementFrameworks.find((each) => each.framework === framework)
 
-export const frameworkName = (framework: string, lang: Lang): string => findFramework(framework)?.name[lang] ?? framework
+export const frameworkName = (framework: string, lang: Lang): string =>
+  findFramework(framework)?.name[lang] ?? framework
 
 /**
  * Returns the version of a framework in force on a date within a fiscal year, by default its first day. A date before
@@ -61,7 +63,10 @@ type AgreedTerms = {framework: string; fiscalYear: number; scale: AgreementScale
  * Returns the framework version that came into force during the year if the agreement's scale or periods still differ
  * from it, and otherwise null.
  */
-export function findUnadoptedFrameworkVersion({framework, fiscalYear, scale, periods}: AgreedTerms, today: Day): FrameworkVersion | null {
+export function findUnadoptedFrameworkVersion(
+  {framework, fiscalYear, scale, periods}: AgreedTerms,
+  today: Day,
+): FrameworkVersion | null {
   const now = getFrameworkVersion(framework, fiscalYear, today)
   if (now === getFrameworkVersion(framework, fiscalYear)) return null
   return now.scale === scale && now.periods.join() === periods.join() ? null : now

@@ -1,25 +1,37 @@
 import {type Ability, type Caller, can, type Deps, langs, type Reader, type Tx} from '#core'
-import {conflict, forbidden, idPattern, pluckIds, newId, notFound, Refusal} from '#lib'
-import {type ParsedTable, type TableRow, type ImportTarget, wordKey} from '#lib/tables'
-import {agencyTarget, loadUnitDirectoryOnDate, findExpectedLeaverIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
-import {type ImportParameters, deleteUploadedFile, type ImportHandler, addRowNote} from '#services/imports'
+import {conflict, forbidden, idPattern, newId, notFound, pluckIds, Refusal} from '#lib'
+import {type ImportTarget, type ParsedTable, type TableRow, wordKey} from '#lib/tables'
+import {
+  agencyTarget,
+  findExpectedLeaverIds,
+  findOfficialsByName,
+  loadUnitDirectoryOnDate,
+  provinceOfUnit,
+} from '#modules/personnel'
+import {addRowNote, deleteUploadedFile, type ImportHandler, type ImportParameters} from '#services/imports'
 import {addDays, addMonths, fiscalYearStart} from '#thai'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements, findVisibleAgreement} from '../agreement/agreement.store.ts'
-import {isAgreementInForce, parseAgreementPeriods, formatAgreementMakerName} from '../agreement/agreement.ts'
+import {formatAgreementMakerName, isAgreementInForce, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatWeight, fullWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {lockAgreementDraft, findAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
+import {findAgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {listUnitIndicatorOwners} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import {recordIndicatorResult} from '../indicator/result.actions.ts'
 import {loadResultGrid} from '../report/report.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
-import {findAgreementImport, agreementImports} from './agreement-import.store.ts'
-import {parseAgreementImportContent, countAgreementImportRows, type AgreementImportContent, agreementImportsPath, indicatorImportKind} from './agreement-import.ts'
+import {agreementImports, findAgreementImport} from './agreement-import.store.ts'
+import {
+  type AgreementImportContent,
+  agreementImportsPath,
+  countAgreementImportRows,
+  indicatorImportKind,
+  parseAgreementImportContent,
+} from './agreement-import.ts'
 import {dashboardColumns, fractionColumns, indicatorColumns, maxAgreementImportRows, resultColumns} from './columns.ts'
 import {type ImportedIndicator, isIndicatorUnchanged, parseIndicatorRows} from './indicator-rows.ts'
-import {normaliseImportText, type AgreementImportRow} from './read-rows.ts'
+import {type AgreementImportRow, normaliseImportText} from './read-rows.ts'
 import {parseResultRows} from './result-rows.ts'
 
 /**
@@ -63,7 +75,9 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Impo
     async take(tx, {id, name, again}, sent) {
       const table = await filterRowsForAgreement(tx.db, agreement, what, sent)
       const before = again ? await lockPendingImport(tx, agreementId, id) : null
-      const read = await (draft ? parseIndicatorImport(tx, agreementId, table) : parseResultImport(tx, agreementId, what, table))
+      const read = await (draft
+        ? parseIndicatorImport(tx, agreementId, table)
+        : parseResultImport(tx, agreementId, what, table))
       noteRows(table, read.rows)
       const fileName = name.slice(0, 200).trimEnd()
       const content = JSON.stringify(read)
@@ -76,7 +90,11 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Impo
 }
 
 /** Returns the year, agency and period that an import is for. Every reporting period starts on 1 October. */
-export async function buildAgreementImportTarget(db: Reader, agreement: AgreementTable, what: string): Promise<ImportTarget> {
+export async function buildAgreementImportTarget(
+  db: Reader,
+  agreement: AgreementTable,
+  what: string,
+): Promise<ImportTarget> {
   const {fiscalYear, unitId} = agreement
   const target = {fiscalYear, agency: await agencyTarget(db, unitId)}
   if (what === indicatorImportKind) return target
@@ -90,7 +108,12 @@ export async function buildAgreementImportTarget(db: Reader, agreement: Agreemen
  * Removes the rows that belong to other agreements or periods. A file with the indicators of just one agreement can be
  * imported into any draft.
  */
-async function filterRowsForAgreement(db: Reader, agreement: AgreementTable, what: string, table: ParsedTable): Promise<ParsedTable> {
+async function filterRowsForAgreement(
+  db: Reader,
+  agreement: AgreementTable,
+  what: string,
+  table: ParsedTable,
+): Promise<ParsedTable> {
   const sideOf = ({maker, framework}: TableRow['values']) => (maker && framework ? wordKey(maker + framework) : null)
   const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
   if (what === indicatorImportKind && sides.size <= 1) return table
@@ -137,7 +160,9 @@ async function resolveOwners(
   if (names.length === 0) return rows
   const called = await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), names)
   const gone = await findExpectedLeaverIds(tx.db, pluckIds([...called.values()].flat()), fiscalYearStart(fiscalYear))
-  const known = new Set((await listUnitIndicatorOwners(tx.db, unitId)).map((each) => each.ownerOfficialId + normaliseImportText(each.name)))
+  const known = new Set(
+    (await listUnitIndicatorOwners(tx.db, unitId)).map((each) => each.ownerOfficialId + normaliseImportText(each.name)),
+  )
   return rows.map((row): AgreementImportRow<ImportedIndicator> => {
     const name = row.input?.owner
     if (!row.input || !name) return row
@@ -155,7 +180,12 @@ async function resolveOwners(
   })
 }
 
-async function parseResultImport(tx: Tx, id: string, period: string, table: ParsedTable): Promise<AgreementImportContent> {
+async function parseResultImport(
+  tx: Tx,
+  id: string,
+  period: string,
+  table: ParsedTable,
+): Promise<AgreementImportContent> {
   const agreement = await agreements.lockForUpdate(tx, id, 'report', null)
   return {kind: 'results', rows: parseResultRows(table, await loadResultGrid(tx.db, agreement, Number(period)))}
 }
@@ -171,7 +201,12 @@ async function lockPendingImport(tx: Tx, agreementId: string, id: string): Promi
  * Applies every new or changed row of an import, or none if any row fails.
  * @returns The number of rows applied.
  */
-export async function applyAgreementImport(tx: Tx, agreementId: string, id: string, version: number | null): Promise<number> {
+export async function applyAgreementImport(
+  tx: Tx,
+  agreementId: string,
+  id: string,
+  version: number | null,
+): Promise<number> {
   const row = await lockPendingImport(tx, agreementId, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const content = parseAgreementImportContent(row)
@@ -185,7 +220,11 @@ export async function applyAgreementImport(tx: Tx, agreementId: string, id: stri
   return effective
 }
 
-async function applyIndicators(tx: Tx, id: string, {scale, rows}: Extract<AgreementImportContent, {kind: 'indicators'}>) {
+async function applyIndicators(
+  tx: Tx,
+  id: string,
+  {scale, rows}: Extract<AgreementImportContent, {kind: 'indicators'}>,
+) {
   const draft = await lockAgreementDraft(tx, id)
   if (draft.agreement.scale !== scale) throw conflict('refusal.changed')
   const wanted = [...draft.indicators]
@@ -242,7 +281,12 @@ async function applyResults(
 
 export async function discardAgreementImport(tx: Tx, agreementId: string, id: string): Promise<void> {
   const row = await lockPendingImport(tx, agreementId, id)
-  const {unitId} = await agreements.lockForUpdate(tx, agreementId, row.what === indicatorImportKind ? 'draft' : 'report', null)
+  const {unitId} = await agreements.lockForUpdate(
+    tx,
+    agreementId,
+    row.what === indicatorImportKind ? 'draft' : 'report',
+    null,
+  )
   await deleteUploadedFile(tx, id)
   await agreementImports.remove(tx, row, 'discarded', {unitId})
 }

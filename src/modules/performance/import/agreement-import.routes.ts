@@ -1,35 +1,59 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {periodSheetName, type ImportTarget} from '#lib/tables'
-import {formatColumnProblem, buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField, parsePreviewVersion} from '#services/imports'
+import {type ImportTarget, periodSheetName} from '#lib/tables'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  findUploadedTable,
+  formatColumnProblem,
+  parsePreviewVersion,
+  tableUploadField,
+} from '#services/imports'
 import {
   type Ctx,
   confirmButton,
   formGroup,
+  getPageReader,
   idParam,
   type PageReader,
   type Routes,
-  getPageReader,
   sendWorkbook,
   show,
 } from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
-import {loadRequestedAgreement, loadAgreementForAction} from '../agreement/agreement-of.routes.ts'
+import {loadAgreementForAction, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
-import {indicatorValueScale, fullWeight} from '../decimal.ts'
+import {fullWeight, indicatorValueScale} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
-import {loadAgreementAsDraft, findAgreementDraft} from '../indicator/indicator.actions.ts'
+import {findAgreementDraft, loadAgreementAsDraft} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
 import {isIndicatorDropped, targetFieldNames} from '../indicator/indicator.ts'
 import {parseIndicatorFraction, parseYearlyTargets} from '../indicator/measurement.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
 import type {AgreementImportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {applyAgreementImport, discardAgreementImport, loadAgreementImportContext, buildAgreementImportTarget} from './agreement-import.actions.ts'
+import {
+  applyAgreementImport,
+  buildAgreementImportTarget,
+  discardAgreementImport,
+  loadAgreementImportContext,
+} from './agreement-import.actions.ts'
 import {findAgreementImport} from './agreement-import.store.ts'
-import {parseAgreementImportContent, countAgreementImportRows, agreementImportsPath, indicatorImportKind} from './agreement-import.ts'
-import {importAgencyColumn, type AgreementImportColumn, fractionColumns, indicatorColumns, maxAgreementImportRows, resultColumns} from './columns.ts'
+import {
+  agreementImportsPath,
+  countAgreementImportRows,
+  indicatorImportKind,
+  parseAgreementImportContent,
+} from './agreement-import.ts'
+import {
+  type AgreementImportColumn,
+  fractionColumns,
+  importAgencyColumn,
+  indicatorColumns,
+  maxAgreementImportRows,
+  resultColumns,
+} from './columns.ts'
 import type {AgreementImportRow} from './read-rows.ts'
 
 const titleOf = (what: string, t: PageReader['t']): string =>
@@ -115,7 +139,11 @@ function previewPage(agreement: AgreementWithUnitName, row: AgreementImportTable
 
 const thai = translator('th')
 
-const workbook = (sheet: string, columns: readonly AgreementImportColumn[], rows: readonly Record<string, WrittenCell>[]) =>
+const workbook = (
+  sheet: string,
+  columns: readonly AgreementImportColumn[],
+  rows: readonly Record<string, WrittenCell>[],
+) =>
   writeWorkbook({
     sheet,
     headings: columns.map(({heading}) => heading),
@@ -123,7 +151,11 @@ const workbook = (sheet: string, columns: readonly AgreementImportColumn[], rows
     rows: rows.map((row) => columns.map(({field}) => row[field] ?? null)),
   })
 
-const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: ReadonlyMap<string, string>, scale: AgreementScale) =>
+const indicatorsTemplate = (
+  indicators: readonly IndicatorTable[],
+  owners: ReadonlyMap<string, string>,
+  scale: AgreementScale,
+) =>
   workbook(
     'ตัวชี้วัด',
     indicatorColumns(scale),
@@ -132,7 +164,9 @@ const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: Reado
       weight: row.weight / (fullWeight / 100),
       measure: row.measure,
       direction: thai(`agreement.direction.${row.direction}`),
-      ...Object.fromEntries(parseYearlyTargets(row).map((target, at) => [targetFieldNames[at] ?? '', target / indicatorValueScale])),
+      ...Object.fromEntries(
+        parseYearlyTargets(row).map((target, at) => [targetFieldNames[at] ?? '', target / indicatorValueScale]),
+      ),
       dataSource: row.dataSource,
       evidence: row.evidence,
       owner: owners.get(row.ownerOfficialId ?? '') ?? null,
@@ -196,10 +230,14 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
       template: `${agreementImportsPath(agreement.id, what)}/template.xlsx`,
       keepsWords: can(ctx.state.caller.ability, 'edit', 'TableAnswer', office),
     }),
-    ...buildImportFormOptions(deps, 'agreement', ({agreement, what}: Awaited<ReturnType<typeof loadImportContext>>) => ({
-      id: agreement.id,
-      what,
-    })),
+    ...buildImportFormOptions(
+      deps,
+      'agreement',
+      ({agreement, what}: Awaited<ReturnType<typeof loadImportContext>>) => ({
+        id: agreement.id,
+        what,
+      }),
+    ),
   })
   router.get(`${importRoutePattern}/template.xlsx`, (ctx) => sendTemplate(ctx, deps))
   router.get(`${importRoutePattern}/:import`, (ctx) => showPreview(ctx, deps))

@@ -12,7 +12,11 @@ export const agreementImports = withEvents('agreementImport', {
 })
 
 /** Finds an import of an agreement. The caller must have checked that the user may see the agreement. */
-export const findAgreementImport = (db: Reader, agreementId: string, id: string): Promise<AgreementImportTable | undefined> =>
+export const findAgreementImport = (
+  db: Reader,
+  agreementId: string,
+  id: string,
+): Promise<AgreementImportTable | undefined> =>
   db
     .selectFrom('agreementImport')
     .selectAll()

@@ -1,6 +1,6 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
-import {type Column as TableColumn, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type Column as TableColumn} from '#lib/tables'
 import {listExportedHeadings} from '#services/imports'
 import {scoreUnitsPerPoint, valuePlaces, weightPlaces} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'

@@ -8,7 +8,7 @@ import {targetFieldNames, validateIndicatorTargets} from '../indicator/indicator
 import {parseYearlyTargets} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorColumns} from './columns.ts'
-import {normaliseImportText, listClearedColumns, parseRowWithFields, type AgreementImportRow} from './read-rows.ts'
+import {type AgreementImportRow, listClearedColumns, normaliseImportText, parseRowWithFields} from './read-rows.ts'
 
 /**
  * An indicator parsed from a workbook row, in its database form. Fields for which the file has no column are absent.
@@ -41,7 +41,11 @@ function inferDirection(typed: TableRow['values']) {
 const problemIf = (condition: boolean, field: string, key: string) => (condition ? [{field, message: {key}}] : [])
 
 /** Parses and validates the rows of an indicator workbook. Owners are resolved later, for all rows at once. */
-export function parseIndicatorRows({rows, reading}: ParsedTable, scale: AgreementScale, indicators: readonly IndicatorTable[]) {
+export function parseIndicatorRows(
+  {rows, reading}: ParsedTable,
+  scale: AgreementScale,
+  indicators: readonly IndicatorTable[],
+) {
   const columns = indicatorColumns(scale)
   const byName = new Map(indicators.map((each) => [normaliseImportText(each.name), each]))
   const seen = new Set<string>()
@@ -86,5 +90,7 @@ export function parseIndicatorRows({rows, reading}: ParsedTable, scale: Agreemen
 }
 
 /** Returns true if an imported indicator is identical to the stored indicator. */
-export const isIndicatorUnchanged = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
-  before !== undefined && !hasChangedFields(before, input)
+export const isIndicatorUnchanged = (
+  {owner: _, ...input}: ImportedIndicator,
+  before: IndicatorTable | undefined,
+): boolean => before !== undefined && !hasChangedFields(before, input)

@@ -23,8 +23,11 @@ export type AgreementImportRow<Input> = {
 export const normaliseImportText = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
 
 /** Returns the headings of a row's empty cells that would erase a stored value. */
-export const listClearedColumns = ({values}: TableRow, columns: readonly AgreementImportColumn[], stored: Record<string, unknown>): string[] =>
-  columns.filter(({field}) => values[field] === '' && stored[field] != null).map(({heading}) => heading)
+export const listClearedColumns = (
+  {values}: TableRow,
+  columns: readonly AgreementImportColumn[],
+  stored: Record<string, unknown>,
+): string[] => columns.filter(({field}) => values[field] === '' && stored[field] != null).map(({heading}) => heading)
 
 /** Parses a row's cells with the schemas of form fields. `data` is null if any cell is invalid. */
 export function parseRowWithFields<F extends Fields>(fields: F, cells: Record<string, unknown>) {

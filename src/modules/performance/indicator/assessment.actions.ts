@@ -5,7 +5,7 @@ import {lockAgreementReport} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {listAgreementIndicators} from './indicator.store.ts'
 import {getTargetsForPeriod} from './measurement.ts'
-import {lockIndicatorResult, indicatorResultWriter} from './result.store.ts'
+import {indicatorResultWriter, lockIndicatorResult} from './result.store.ts'
 import {calculateIndicatorScore} from './score.ts'
 
 type Assessment = {value: number | null; reason: string; version: number}
@@ -27,7 +27,12 @@ export async function assessIndicatorResult(
   const result = await lockIndicatorResult(tx.db, id, period)
   if (!result || result.score === null) throw conflict('agreement.assessment.noResult')
   assertUnchanged(result, version)
-  const score = calculateIndicatorScore({scale, direction: indicator.direction, targets: getTargetsForPeriod(indicator, period), value})
+  const score = calculateIndicatorScore({
+    scale,
+    direction: indicator.direction,
+    targets: getTargetsForPeriod(indicator, period),
+    value,
+  })
   const assessment =
     value === null || value === result.value
       ? {assessedValue: null, assessedScore: null, assessmentReason: null}

@@ -49,7 +49,9 @@ export async function loadIndicatorBaselines(
     const old = earlier.find((each) => each.id === previousId) ?? earlier.find(isNamesake)
     if (!old) continue
     const result = results.findLast(({indicatorId}) => indicatorId === old.id)
-    const value = result ? formatResultWithUnit(old, withAssessedFigures(result), t) : t('agreement.baseline.unreported')
+    const value = result
+      ? formatResultWithUnit(old, withAssessedFigures(result), t)
+      : t('agreement.baseline.unreported')
     const parts = [
       t('agreement.baseline.of', {year: fiscalYear - 1, value}),
       result && result.period < fullYearPeriod && t('agreement.baseline.interim', {months: result.period}),

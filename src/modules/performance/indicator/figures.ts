@@ -1,8 +1,8 @@
 // Validates the figures entered for an indicator's result, calculates its value, and detects likely typing errors.
 import type {Message, Problem} from '#lib'
-import {formatScore, formatValue, isStorableIndicatorValue, indicatorValueScale} from '../decimal.ts'
+import {formatScore, formatValue, indicatorValueScale, isStorableIndicatorValue} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {parseIndicatorFraction, calculateFractionValue, parsePeriodTargets, parseYearlyTargets} from './measurement.ts'
+import {calculateFractionValue, parseIndicatorFraction, parsePeriodTargets, parseYearlyTargets} from './measurement.ts'
 
 /** The inputs from which a result's value was calculated. */
 export type ResultCalculationBasis = Pick<IndicatorResultTable, 'numerator' | 'denominator' | 'rollUp'>
@@ -13,7 +13,10 @@ export type ResultFigures = Pick<IndicatorResultTable, 'value' | 'numerator' | '
 type EnteredFigures = {[Name in keyof ResultFigures]?: ResultFigures[Name] | undefined}
 
 /** The value of the fraction if both its parts were typed, else the value that was typed. */
-export function calculateResultValue(indicator: IndicatorTable, {value, numerator, denominator}: EnteredFigures): number | null {
+export function calculateResultValue(
+  indicator: IndicatorTable,
+  {value, numerator, denominator}: EnteredFigures,
+): number | null {
   const fraction = parseIndicatorFraction(indicator)
   if (!fraction || typeof numerator !== 'number' || !denominator) return value ?? null
   return calculateFractionValue(indicator, fraction, numerator, denominator)
@@ -61,7 +64,9 @@ function isCumulative(indicator: IndicatorTable): boolean {
   const grows = Object.values(own).some((targets) => Math.max(...targets) < Math.max(...parseYearlyTargets(indicator)))
   const description = `${indicator.name} ${indicator.measure}`
   const isLevel =
-    isPercentageIndicator(indicator) || parseIndicatorFraction(indicator) || /เฉลี่ย|อัตรา|คะแนน|ระดับ|ดัชนี|ระยะเวลา|คง(เหลือ|ค้าง)/.test(description)
+    isPercentageIndicator(indicator) ||
+    parseIndicatorFraction(indicator) ||
+    /เฉลี่ย|อัตรา|คะแนน|ระดับ|ดัชนี|ระยะเวลา|คง(เหลือ|ค้าง)/.test(description)
   return prorated || grows || (/สะสม|เบิกจ่าย/.test(description) && indicator.direction === 'rising') || !isLevel
 }
 

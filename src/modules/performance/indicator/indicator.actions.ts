@@ -6,7 +6,7 @@ import {fiscalYearStart} from '#thai'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementChanges, findOpenAgreementChange} from '../agreement/change.store.ts'
-import {getEditionAfterChange, buildAgreementEdition} from '../agreement/change.ts'
+import {buildAgreementEdition, getEditionAfterChange} from '../agreement/change.ts'
 import {deleteCascadedWeight} from '../cascade/negotiation.store.ts'
 import {formatWeight, fullWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
@@ -15,13 +15,19 @@ import type {IndicatorInput} from './indicator.fields.ts'
 import {
   deleteIndicator,
   indicatorEvents,
-  listAgreementIndicators,
   insertIndicators,
   isIndicatorCascaded,
+  listAgreementIndicators,
   overwriteIndicator,
 } from './indicator.store.ts'
-import {validateWeightLimit, validateSumRollUp, targetFieldNames, validateIndicatorTargets, weightsTotal} from './indicator.ts'
-import {type MeasurementInput, buildMeasurementColumns, validateMeasurement} from './measurement.fields.ts'
+import {
+  targetFieldNames,
+  validateIndicatorTargets,
+  validateSumRollUp,
+  validateWeightLimit,
+  weightsTotal,
+} from './indicator.ts'
+import {buildMeasurementColumns, type MeasurementInput, validateMeasurement} from './measurement.fields.ts'
 import {listAgreementResults} from './result.store.ts'
 import {levelPoints} from './score.ts'
 
@@ -120,7 +126,12 @@ export async function changeIndicator(tx: Tx, agreementId: string, id: string, i
  * Sets a draft indicator's period targets, formula and roll-up method.
  * @throws Refusal invalid, with each error on its field.
  */
-export async function setIndicatorMeasurement(tx: Tx, agreementId: string, id: string, input: MeasurementInput): Promise<void> {
+export async function setIndicatorMeasurement(
+  tx: Tx,
+  agreementId: string,
+  id: string,
+  input: MeasurementInput,
+): Promise<void> {
   const draft = await lockAgreementDraft(tx, agreementId)
   const row = requireDraftIndicator(draft, id, input.version)
   if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
@@ -141,7 +152,12 @@ export async function updateDraftIndicator(
   await saveChanged(tx, draft, requireDraftIndicator(draft, id, version), fields)
 }
 
-async function saveChanged(tx: Tx, draft: AgreementDraft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {
+async function saveChanged(
+  tx: Tx,
+  draft: AgreementDraft,
+  row: IndicatorTable,
+  fields: Partial<IndicatorTable>,
+): Promise<void> {
   const changed = {...row, ...fields, version: row.version + 1}
   const problems = fields.rollUp ? validateSumRollUp(changed, 'rollUp') : []
   if (problems.length > 0) throw invalid(problems)
@@ -234,12 +250,15 @@ export function validateWeightsTotal(rows: readonly Pick<IndicatorTable, 'id'>[]
   }
 }
 
-
 /**
  * The editable terms of a new agreement, or of a change to a signed agreement. The signed indicators stay unchanged
  * until both parties sign the change. `agreement` carries the draft's scale and periods.
  */
-export type AgreementDraft = {agreement: AgreementTable; change: AgreementChangeTable | null; indicators: IndicatorTable[]}
+export type AgreementDraft = {
+  agreement: AgreementTable
+  change: AgreementChangeTable | null
+  indicators: IndicatorTable[]
+}
 
 /** Loads an agreement's own terms as a draft, for editing before signature or for correcting a transcription error. */
 export async function loadAgreementAsDraft(db: Reader, agreement: AgreementTable): Promise<AgreementDraft> {

@@ -1,8 +1,8 @@
 // The fields of an indicator, and those of its result for a period.
 import {field, type VersionedInput} from '#web'
-import {optionalYesNo, choice} from '#web/fields'
-import {indicatorValueScale, valuePlaces, weightPlaces, fullWeight} from '../decimal.ts'
-import {requiredDecimal, optionalDecimal} from '../decimal-field.ts'
+import {choice, optionalYesNo} from '#web/fields'
+import {fullWeight, indicatorValueScale, valuePlaces, weightPlaces} from '../decimal.ts'
+import {optionalDecimal, requiredDecimal} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
 import type {ResultCalculationBasis} from './figures.ts'
 import {indicatorDirections} from './indicator.ts'
@@ -80,4 +80,5 @@ export const indicatorResultFields = (indicator?: IndicatorTable) => ({
 
 export const notDueField: field.Field<boolean | null> = field.checkbox({help: 'agreement.field.notDueHelp'})
 
-export type IndicatorResultInput = VersionedInput<ReturnType<typeof indicatorResultFields>> & Partial<ResultCalculationBasis> & {notDue?: boolean | null}
+export type IndicatorResultInput = VersionedInput<ReturnType<typeof indicatorResultFields>> &
+  Partial<ResultCalculationBasis> & {notDue?: boolean | null}

@@ -2,41 +2,41 @@
 
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
-import {conflict, pluckIds, orNotFound} from '#lib'
+import {conflict, orNotFound, pluckIds} from '#lib'
 import {withTextCorrection} from '#services/approvals'
-import {type Ctx, confirmButton, field, formGroup, type Routes, getPageReader, translatorFor} from '#web'
+import {type Ctx, confirmButton, field, formGroup, getPageReader, type Routes, translatorFor} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {agreementPath, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
-import {loadRequestedAgreement, loadAgreementWithDraft} from '../agreement/agreement-of.routes.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
 import {agreementCorrection} from '../agreement/from-paper.actions.ts'
+import {loadAgreementWithDraft, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {formatValue, formatWeight, fullWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {loadIndicatorBaselines} from './baseline.store.ts'
 import {
-  addIndicator,
-  loadAgreementAsDraft,
-  changeIndicator,
   type AgreementDraft,
-  validateIndicator,
-  validateWeightsTotal,
+  addIndicator,
+  buildWeightsVersionToken,
+  changeIndicator,
+  loadAgreementAsDraft,
   removeIndicator,
   setIndicatorMeasurement,
-  buildWeightsVersionToken,
   setIndicatorWeights,
+  validateIndicator,
+  validateWeightsTotal,
 } from './indicator.actions.ts'
 import {indicatorFields, weightSchema} from './indicator.fields.ts'
 import {loadIndicatorOwnerNames} from './indicator.store.ts'
 import {targetFieldNames, weightsTotal} from './indicator.ts'
 import {
-  measurementFields,
-  validateMeasurement,
   buildMeasurementFormValues,
+  measurementFields,
   periodTargetName,
   periodTargetRows,
+  validateMeasurement,
 } from './measurement.fields.ts'
-import {parseYearlyTargets, fullYearPeriod} from './measurement.ts'
+import {fullYearPeriod, parseYearlyTargets} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
 const agreementRoutePattern = agreementPath(':id')
@@ -124,7 +124,8 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
       return {...page, periods}
     },
     check: (input, {draft, row}) => validateMeasurement(input, row, draft.agreement.scale),
-    run: (tx, {agreement, row}, input, {version}) => setIndicatorMeasurement(tx, agreement.id, row.id, {...input, version}),
+    run: (tx, {agreement, row}, input, {version}) =>
+      setIndicatorMeasurement(tx, agreement.id, row.id, {...input, version}),
     flash: 'agreement.said.indicatorChanged',
   })
   form('indicatorRemoval', {
@@ -144,7 +145,8 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     // Like a record's version, the concurrency token is refreshed when the form is redisplayed after an error.
     page: ({draft}) => ({hidden: [{name: 'seen', value: buildWeightsVersionToken(draft.indicators)}]}),
     check({weights = []}, {draft}) {
-      const problem = weights.every(({weight}) => weight) && validateWeightsTotal(draft.indicators, weightsTotal(weights))
+      const problem =
+        weights.every(({weight}) => weight) && validateWeightsTotal(draft.indicators, weightsTotal(weights))
       return problem ? [problem] : []
     },
     run: (tx, {agreement}, {weights, seen}) =>
@@ -153,7 +155,8 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const listInterimPeriods = ({agreement}: AgreementDraft): number[] => parseAgreementPeriods(agreement).filter((months) => months < fullYearPeriod)
+const listInterimPeriods = ({agreement}: AgreementDraft): number[] =>
+  parseAgreementPeriods(agreement).filter((months) => months < fullYearPeriod)
 
 /**
  * Labels the target fields for the agreement's scale. Fields beyond the scale are hidden but still parsed, so that

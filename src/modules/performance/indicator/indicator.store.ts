@@ -56,7 +56,8 @@ const selectReadableIndicators = (db: Reader, ability: Ability) =>
 export const findVisibleIndicator = (db: Reader, ability: Ability, id: string): Promise<IndicatorTable | undefined> =>
   selectReadableIndicators(db, ability).selectAll('indicator').where('indicator.id', '=', id).executeTakeFirst()
 
-export const visibleIndicatorIds = (db: Reader, ability: Ability) => selectReadableIndicators(db, ability).select('indicator.id')
+export const visibleIndicatorIds = (db: Reader, ability: Ability) =>
+  selectReadableIndicators(db, ability).select('indicator.id')
 
 export const insertIndicators = async (db: Writer, rows: IndicatorTable[]): Promise<void> => {
   if (rows.length > 0) await db.insertInto('indicator').values(rows).execute()

@@ -46,7 +46,8 @@ export function validateIndicatorTargets(input: Targets, scale: AgreementScale):
     const value = typed[place] ?? null
     if (value !== null && input.direction === 'yes-no') return [buildProblem(name, 'yesNoHasNone')]
     if (value !== null && place >= levels) return [buildProblem(name, 'beyondScale', {scale, levels})]
-    if (value === null) return some && place < levels && input.direction !== 'yes-no' ? [buildProblem(name, 'targetMissing')] : []
+    if (value === null)
+      return some && place < levels && input.direction !== 'yes-no' ? [buildProblem(name, 'targetMissing')] : []
     const before = typed[place - 1] ?? null
     if (before === null) return []
     const further = input.direction === 'falling' ? value < before : value > before
@@ -86,7 +87,10 @@ export const validateSumRollUp = (row: IndicatorTable, field: string): Problem[]
  * Lists the indicator errors that prevent an agreement from being signed. `id` is the indicator concerned, or null for
  * a general error.
  */
-export function validateIndicatorsForSigning(rows: readonly IndicatorTable[], scale: AgreementScale): (Problem & {id: string | null})[] {
+export function validateIndicatorsForSigning(
+  rows: readonly IndicatorTable[],
+  scale: AgreementScale,
+): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isIndicatorDropped(row))
   if (counted.length === 0) return [{...buildProblem('', 'noIndicators'), id: null}]
   const total = weightsTotal(counted)

@@ -8,13 +8,14 @@ import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorFields} from './indicator.fields.ts'
 import {targetFieldNames, validateIndicatorTargets} from './indicator.ts'
-import {parseIndicatorFraction, fractionMultipliers, parsePeriodTargets, serialisePeriodTargets} from './measurement.ts'
+import {fractionMultipliers, parseIndicatorFraction, parsePeriodTargets, serialisePeriodTargets} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
 /** A row's key is the months of a period and the level, as in `6-1`. */
 const buildRowKey = (period: number | string, level: number): string => `${period}-${level + 1}`
 
-export const periodTargetName = (period: number | string, level: number): string => `target-${buildRowKey(period, level)}`
+export const periodTargetName = (period: number | string, level: number): string =>
+  `target-${buildRowKey(period, level)}`
 
 export const periodTargetRows = (periods: readonly number[], scale: AgreementScale) =>
   field.rows({
@@ -44,7 +45,11 @@ export type MeasurementInput = VersionedInput<typeof measurementFields>
 
 const byPeriod = (rows: MeasurementInput['targets']) => [...Map.groupBy(rows, ({key}) => key.split('-')[0] ?? '')]
 
-export function validateMeasurement(input: Partial<MeasurementInput>, row: IndicatorTable, scale: AgreementScale): Problem[] {
+export function validateMeasurement(
+  input: Partial<MeasurementInput>,
+  row: IndicatorTable,
+  scale: AgreementScale,
+): Problem[] {
   const inTargets = byPeriod(input.targets ?? []).flatMap(([period, levels]) => {
     const typed = Object.fromEntries(levels.map(({target}, level) => [targetFieldNames[level], target]))
     return validateIndicatorTargets({direction: row.direction, ...typed}, scale).map(({field: name, message}) => ({
@@ -58,7 +63,9 @@ export function validateMeasurement(input: Partial<MeasurementInput>, row: Indic
 }
 
 /** Converts the measurement form's validated input to indicator columns. */
-export function buildMeasurementColumns(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
+export function buildMeasurementColumns(
+  input: MeasurementInput,
+): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
   const {prorated, numeratorName: numerator, denominatorName: denominator} = input
   const own = byPeriod(input.targets)
     .map(([period, levels]) => [period, levels.flatMap(({target}) => target ?? [])] as const)

@@ -1,7 +1,7 @@
 // How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
-import {formatValue, indicatorValueScale, divideBigIntRounded, multiplyDivideRounded} from '../decimal.ts'
+import {divideBigIntRounded, formatValue, indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** The period of a whole year, in months. */
@@ -31,7 +31,10 @@ export const parsePeriodTargets = ({direction, periodTargets}: IndicatorTargetCo
 export const serialisePeriodTargets = ({prorated, own}: PeriodTargets): string | null =>
   prorated || Object.keys(own).length > 0 ? JSON.stringify({prorated, own}) : null
 
-export const parseIndicatorFraction = ({direction, fraction}: Pick<IndicatorTable, 'direction' | 'fraction'>): IndicatorFraction | null =>
+export const parseIndicatorFraction = ({
+  direction,
+  fraction,
+}: Pick<IndicatorTable, 'direction' | 'fraction'>): IndicatorFraction | null =>
   fraction === null || direction === 'yes-no' ? null : readJson<IndicatorFraction>(fraction)
 
 /**
@@ -52,7 +55,10 @@ export const withMeasurementDefaults = (row: IndicatorTable): IndicatorTable => 
  */
 export function getTargetsForPeriod(row: IndicatorTargetColumns, period: number): number[] {
   const {prorated, own} = parsePeriodTargets(row)
-  return own[period] ?? parseYearlyTargets(row).map((target) => (prorated ? multiplyDivideRounded(target, period, fullYearPeriod) : target))
+  return (
+    own[period] ??
+    parseYearlyTargets(row).map((target) => (prorated ? multiplyDivideRounded(target, period, fullYearPeriod) : target))
+  )
 }
 
 /** Returns true if an interim period is scored against the full-year targets. */
@@ -72,7 +78,12 @@ export function divideToTargetPrecision(row: IndicatorTargetColumns, a: bigint, 
   return divideBigIntRounded(a, b * BigInt(step)) * step
 }
 
-export const calculateFractionValue = (row: IndicatorTargetColumns, {multiplier}: IndicatorFraction, numerator: number, denominator: number): number =>
+export const calculateFractionValue = (
+  row: IndicatorTargetColumns,
+  {multiplier}: IndicatorFraction,
+  numerator: number,
+  denominator: number,
+): number =>
   divideToTargetPrecision(row, BigInt(numerator) * BigInt(multiplier * indicatorValueScale), BigInt(denominator))
 
 const joinTargets = (targets: readonly number[]): string => targets.map(formatValue).join(' / ')
@@ -112,8 +123,11 @@ export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): s
  * Returns a note that a result was entered by hand although the agreement specifies a roll-up, or otherwise an empty
  * string.
  */
-export const formatManualEntryNote = (row: IndicatorTable, result: IndicatorResultTable | undefined, t: Translate): string =>
-  rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : ''
+export const formatManualEntryNote = (
+  row: IndicatorTable,
+  result: IndicatorResultTable | undefined,
+  t: Translate,
+): string => (rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : '')
 
 /** Describes an indicator's period targets, formula and roll-up method, with one line for each that is set. */
 export const measurementLines = (row: IndicatorTable, t: Translate): string[] =>

@@ -6,19 +6,22 @@ import {agreements} from '../agreement/agreement.store.ts'
 import {isAgreementInForce} from '../agreement/agreement.ts'
 import {formatScore} from '../decimal.ts'
 import {validateIndicatorResult} from '../report/grid.ts'
-import {lockAgreementReport, loadResultGrid, listAgreementReports} from '../report/report.store.ts'
+import {listAgreementReports, loadResultGrid, lockAgreementReport} from '../report/report.store.ts'
 import {hasReportingPeriodBegun} from '../report/report.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {calculateResultValue} from './figures.ts'
 import type {IndicatorResultInput} from './indicator.fields.ts'
 import {findVisibleIndicator} from './indicator.store.ts'
 import {getTargetsForPeriod} from './measurement.ts'
-import {lockIndicatorResult, indicatorResultWriter} from './result.store.ts'
+import {indicatorResultWriter, lockIndicatorResult} from './result.store.ts'
 import {indicatorResultSubject} from './result.ts'
 import {calculateIndicatorScore} from './score.ts'
 
-export const canReportIndicator = (ability: Tx['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>
-  can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
+export const canReportIndicator = (
+  ability: Tx['ability'],
+  agreement: AgreementTable,
+  indicator: IndicatorTable,
+): boolean => can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
 
 /**
  * Records an indicator's result for a period with its evidence, and scores it against that period's targets.
@@ -44,7 +47,12 @@ export async function recordIndicatorResult(
   const value = calculateResultValue(indicator, input)
   const score = input.notDue
     ? null
-    : calculateIndicatorScore({scale: agreement.scale, direction, targets: getTargetsForPeriod(indicator, period), value})
+    : calculateIndicatorScore({
+        scale: agreement.scale,
+        direction,
+        targets: getTargetsForPeriod(indicator, period),
+        value,
+      })
   const before = await lockIndicatorResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement

@@ -7,17 +7,23 @@ import {isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
-import {agreementTabs} from '../dashboard/reading.ts'
+import {agreementTabs} from '../dashboard/year-context.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import {resultGridPath} from '../report/grid.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
-import {hasReportingPeriodBegun, type IndicatorProgress, getReportProgress, reportBadge} from '../report/report.ts'
+import {getReportProgress, hasReportingPeriodBegun, type IndicatorProgress, reportBadge} from '../report/report.ts'
 import {describeUnreflectedSources} from '../report/sources.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {withAssessedFigures} from './assessment.ts'
-import {fractionText, periodTargetsText, rollUpText, formatTargetsForPeriod, formatManualEntryNote} from './measurement.ts'
+import {
+  formatManualEntryNote,
+  formatTargetsForPeriod,
+  fractionText,
+  periodTargetsText,
+  rollUpText,
+} from './measurement.ts'
 import {canReportIndicator} from './result.actions.ts'
-import {indicatorPath, indicatorsPath, indicatorResultPath} from './result.ts'
+import {indicatorPath, indicatorResultPath, indicatorsPath} from './result.ts'
 
 type IndicatorWithAgreement = {indicator: IndicatorTable; agreement: AgreementWithUnitName}
 
@@ -28,7 +34,10 @@ const buildCrumbs = ({agreement}: IndicatorWithAgreement, {ability, t}: Pick<Pag
     : [{label: t('agreement.own.title'), href: indicatorsPath}]
 
 /** The texts and crumbs of the form for the result of a period. */
-export function buildResultFormHeader(record: IndicatorWithAgreement & {period: number}, reader: Pick<PageReader, 'ability' | 't'>) {
+export function buildResultFormHeader(
+  record: IndicatorWithAgreement & {period: number},
+  reader: Pick<PageReader, 'ability' | 't'>,
+) {
   const {indicator, period} = record
   const {t} = reader
   const crumb = {label: t('agreement.numberOf', {number: indicator.number}), href: indicatorPath(indicator.id)}
@@ -98,7 +107,9 @@ export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
   return {
     title: indicator.name,
     crumbs: [...buildCrumbs(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
-    lead: [t('agreement.targetsAre', {targets: formatIndicatorTargets(indicator, t)}), read.baseline].filter(Boolean).join(' · '),
+    lead: [t('agreement.targetsAre', {targets: formatIndicatorTargets(indicator, t)}), read.baseline]
+      .filter(Boolean)
+      .join(' · '),
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
       const asSent = getReportProgress(report, [], []).find((row) => row.indicator.id === indicator.id)
@@ -140,7 +151,12 @@ export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
   }
 }
 
-type OwnedIndicatorRow = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}
+type OwnedIndicatorRow = IndicatorTable & {
+  fiscalYear: number
+  makerName: string
+  officialId: string | null
+  unitName: string
+}
 
 /** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
 export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PersonalReader) {

@@ -1,29 +1,29 @@
 // The routes for an indicator and its results, available to its responsible official and to readers of its agreement.
 
 import {can, type Deps} from '#core'
-import {conflict, forbidden, pluckIds, invalid, notFound} from '#lib'
+import {conflict, forbidden, invalid, notFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, getPageReader, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {isRollUpMandatory} from '../report/grid.ts'
-import {listOutdatedReports, loadResultGrid, listAgreementReports} from '../report/report.store.ts'
+import {listAgreementReports, listOutdatedReports, loadResultGrid} from '../report/report.store.ts'
 import {agreementReportPath, filterSubmittedResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {assessIndicatorResult} from './assessment.actions.ts'
 import {resultAssessmentPath} from './assessment.ts'
 import {loadIndicatorBaselines} from './baseline.store.ts'
-import {listImplausibleResultWarnings, validateResultFigures, resultToFormValues} from './figures.ts'
+import {listImplausibleResultWarnings, resultToFormValues, validateResultFigures} from './figures.ts'
 import {findIndicatorOwner, reassignIndicatorOwner} from './indicator.actions.ts'
-import {fractionFields, indicatorFields, notDueField, indicatorResultFields} from './indicator.fields.ts'
-import {listOwnedIndicators, loadIndicatorOwnerNames, findVisibleIndicator} from './indicator.store.ts'
+import {fractionFields, indicatorFields, indicatorResultFields, notDueField} from './indicator.fields.ts'
+import {findVisibleIndicator, listOwnedIndicators, loadIndicatorOwnerNames} from './indicator.store.ts'
 import {parseIndicatorFraction} from './measurement.ts'
 import {canReportIndicator, recordIndicatorResult} from './result.actions.ts'
-import {indicatorPage, ownIndicatorsPage, buildResultFormHeader, formatResultWithUnit} from './result.page.ts'
+import {buildResultFormHeader, formatResultWithUnit, indicatorPage, ownIndicatorsPage} from './result.page.ts'
 import {resultsOfIndicator} from './result.store.ts'
-import {indicatorPath, indicatorsPath, indicatorResultPath, indicatorResultSubject} from './result.ts'
+import {indicatorPath, indicatorResultPath, indicatorResultSubject, indicatorsPath} from './result.ts'
 
 export function indicatorResultRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -71,14 +71,16 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
         notDue: hasNotDue ? notDueField : null,
       }
     },
-    widgets: ({indicator}) => (parseIndicatorFraction(indicator) ? {value: {help: 'agreement.field.valueOfPartsHelp'}} : {}),
+    widgets: ({indicator}) =>
+      parseIndicatorFraction(indicator) ? {value: {help: 'agreement.field.valueOfPartsHelp'}} : {},
     values: ({indicator, result}) => ({
       ...resultToFormValues(indicator, result),
       note: result?.note,
       notDue: result?.score === null,
     }),
     check: (input, {indicator}) => validateResultFigures(indicator, input),
-    questions: ({indicator, period, results}, input) => listImplausibleResultWarnings(indicator, period, input, results),
+    questions: ({indicator, period, results}, input) =>
+      listImplausibleResultWarnings(indicator, period, input, results),
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
       // This check is not in `load`, so that an API client that posts a result to an unsigned agreement, which has no
@@ -139,7 +141,10 @@ function assessmentRoute(router: Routes, deps: Deps): void {
       if (filterSubmittedResults([result], await listAgreementReports(deps.db, agreement.id)).length === 0)
         throw conflict('agreement.problem.notReported')
     },
-    fields: {value: indicatorResultFields().value, reason: field.textarea(2000, {label: 'agreement.assessment.reason'})},
+    fields: {
+      value: indicatorResultFields().value,
+      reason: field.textarea(2000, {label: 'agreement.assessment.reason'}),
+    },
     adapt: ({indicator}) => ({value: indicatorResultFields(indicator).value}),
     widgets: () => ({value: {label: 'agreement.assessment.value', help: 'agreement.assessment.valueHelp'}}),
     values: ({indicator, result}) => ({
@@ -152,8 +157,10 @@ function assessmentRoute(router: Routes, deps: Deps): void {
       months: result.period,
       value: formatResultWithUnit(indicator, result, t),
     }),
-    questions: ({indicator, result, results}, {value}) => listImplausibleResultWarnings(indicator, result.period, {value}, results),
-    run: (tx, {indicator, result}, input, {version}) => assessIndicatorResult(tx, indicator, result.period, {...input, version}),
+    questions: ({indicator, result, results}, {value}) =>
+      listImplausibleResultWarnings(indicator, result.period, {value}, results),
+    run: (tx, {indicator, result}, input, {version}) =>
+      assessIndicatorResult(tx, indicator, result.period, {...input, version}),
     flash: 'agreement.assessment.said',
   })
 }

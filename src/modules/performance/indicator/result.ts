@@ -4,4 +4,5 @@ export const indicatorResultSubject = 'IndicatorResult'
 export const indicatorSubject = 'Indicator'
 export const indicatorsPath = '/indicators'
 export const indicatorPath = (id: string): string => `${indicatorsPath}/${id}`
-export const indicatorResultPath = (id: string, period: string | number): string => `${indicatorPath(id)}/results/${period}`
+export const indicatorResultPath = (id: string, period: string | number): string =>
+  `${indicatorPath(id)}/results/${period}`

@@ -1,6 +1,6 @@
 // Scores an indicator by interpolating between the targets of its levels, never below the lowest or above the highest.
 
-import {scoreUnitsPerPoint, multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import {fullWeight, multiplyDivideRounded, scoreUnitsPerPoint} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection} from '../tables.ts'
 
@@ -14,7 +14,12 @@ export const lowestScore = (scale: AgreementScale): number => levelPoints[scale]
 export const highestScore = (scale: AgreementScale): number => levelPoints[scale].at(-1) ?? 0
 
 /** What a score is calculated from. `targets` (the lowest level first) and `value` are in ten-thousandths. */
-export type IndicatorScoreInput = {scale: AgreementScale; direction: IndicatorDirection; targets: readonly number[]; value: number | null}
+export type IndicatorScoreInput = {
+  scale: AgreementScale
+  direction: IndicatorDirection
+  targets: readonly number[]
+  value: number | null
+}
 
 /** The score in hundred-thousandths of a point. Without data it is the lowest of the scale. */
 export function calculateIndicatorScore({scale, direction, targets, value}: IndicatorScoreInput): number {
@@ -63,5 +68,9 @@ export function calculateWeightedScore(rows: readonly {weight: number; score: nu
     sum += weight * score
     reported += weight
   }
-  return {score: reported === 0 ? null : multiplyDivideRounded(sum, 1, reported), reported, complete: reported === fullWeight}
+  return {
+    score: reported === 0 ? null : multiplyDivideRounded(sum, 1, reported),
+    reported,
+    complete: reported === fullWeight,
+  }
 }

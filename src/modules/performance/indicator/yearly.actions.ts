@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {fullYearPeriod} from './measurement.ts'
 import {recordIndicatorResult} from './result.actions.ts'
-import {type YearlyIndicatorQuery, listYearlyScoreIndicators} from './yearly.store.ts'
+import {listYearlyScoreIndicators, type YearlyIndicatorQuery} from './yearly.store.ts'
 
 /** Records a score that another module measured as the result of the year. @returns the indicator's name */
 export async function reportYearlyResult(
@@ -13,6 +13,12 @@ export async function reportYearlyResult(
 ): Promise<string> {
   const found = (await listYearlyScoreIndicators(tx.db, year)).find(({id}) => id === indicatorId)
   if (!found) throw invalidField('indicatorId', 'form.choiceUnknown')
-  await recordIndicatorResult(tx, indicatorId, fullYearPeriod, {value: hundredths * 100, note, version: found.version ?? 0}, [])
+  await recordIndicatorResult(
+    tx,
+    indicatorId,
+    fullYearPeriod,
+    {value: hundredths * 100, note, version: found.version ?? 0},
+    [],
+  )
   return found.name
 }

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {indicatorValueScale} from '../decimal.ts'
-import {parseYearlyTargets, fullYearPeriod} from './measurement.ts'
+import {fullYearPeriod, parseYearlyTargets} from './measurement.ts'
 
 /**
  * Selects a province's indicators for a fiscal year. An indicator's highest target must be greater than `above` and no

@@ -5,32 +5,42 @@ import {conflict, forbidden, invalidField} from '#lib'
 import type {ParsedTable} from '#lib/tables'
 import {isOwnFile, listOfficialIdsAndNames} from '#modules/personnel'
 import {
-  type PaperActTarget,
+  buildRecordingContext,
   isSamePerson,
   markFromPaper,
-  type ScannedPaper,
   type PaperAct,
+  type PaperActTarget,
   type RecordingContext,
-  buildRecordingContext,
+  type ScannedPaper,
 } from '#services/from-paper'
-import type {ImportParameters, ImportHandler} from '#services/imports'
+import type {ImportHandler, ImportParameters} from '#services/imports'
 import {listDisabledModules} from '#services/settings'
 import type {Day} from '#thai'
 import {deleteAppraisalReviews, listAppraisalShares} from '../appraisal/appraisal.store.ts'
-import {isImportedAppraisal, appraisalResultSubject} from '../appraisal/appraisal.ts'
+import {appraisalResultSubject, isImportedAppraisal} from '../appraisal/appraisal.ts'
 import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from '../appraisal/file-results.actions.ts'
-import {deleteAppraisalShares, listRoundAppraisals, listFullyReleasedOpenRounds} from '../appraisal/forms.store.ts'
+import {deleteAppraisalShares, listFullyReleasedOpenRounds, listRoundAppraisals} from '../appraisal/forms.store.ts'
 import {buildAppraisalTerms} from '../appraisal/new-form.ts'
 import {appraisalForms, appraisalResultEntity, appraisalShares} from '../appraisal/records.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import {formatAppraisalScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable, AppraisalShareTable} from '../appraisal/tables.ts'
-import {lockEditableAppraisalRound, canManageRoundPaperRecord, mayEditRound, loadRoundSigningPolicy} from '../round/round.actions.ts'
+import {
+  canManageRoundPaperRecord,
+  loadRoundSigningPolicy,
+  lockEditableAppraisalRound,
+  mayEditRound,
+} from '../round/round.actions.ts'
 import {appraisalRounds} from '../round/round.store.ts'
 import {parseRatingBands, roundSubject} from '../round/round.ts'
 import {isAppraisalReferenced, updateImportedReleaseDate} from './paper-scores.store.ts'
-import {paperScoresPath, buildScoreImportFormat} from './paper-scores.ts'
-import {validateScoreRows, validateGradeMatchesScore, type ScoreImportContext, loadScoreImportContext} from './score-rows.ts'
+import {buildScoreImportFormat, paperScoresPath} from './paper-scores.ts'
+import {
+  loadScoreImportContext,
+  type ScoreImportContext,
+  validateGradeMatchesScore,
+  validateScoreRows,
+} from './score-rows.ts'
 
 const announcedStates = ['announced', 'open', 'told'] as const
 
@@ -52,7 +62,11 @@ export function assertRoundAcceptsScores(round: AppraisalRoundTable, today: Day)
   if (why) throw conflict(why)
 }
 
-export async function scoresIntake({db, clock}: Deps, {ability}: Caller, {id = ''}: ImportParameters): Promise<ImportHandler> {
+export async function scoresIntake(
+  {db, clock}: Deps,
+  {ability}: Caller,
+  {id = ''}: ImportParameters,
+): Promise<ImportHandler> {
   const round = await appraisalRounds.require(db, ability, id, 'edit')
   assertRoundAcceptsScores(round, clock.today())
   const href = paperScoresPath(id)
@@ -69,7 +83,12 @@ function assertAfterEnd({endsOn}: AppraisalRoundTable, doneOn: Day): void {
 }
 
 /** Recalculates a round's status and first release date from its appraisals. */
-export async function syncAppraisalRoundState(tx: Tx, round: AppraisalRoundTable, verb: string, after: {count?: number} = {}) {
+export async function syncAppraisalRoundState(
+  tx: Tx,
+  round: AppraisalRoundTable,
+  verb: string,
+  after: {count?: number} = {},
+) {
   const all = await listRoundAppraisals(tx.db, round.id)
   const days = all.flatMap(({toldOn}) => toldOn ?? []).sort()
   const state = all.length === 0 ? 'announced' : days.length < all.length ? 'open' : 'told'
@@ -81,7 +100,8 @@ export async function syncAppraisalRoundState(tx: Tx, round: AppraisalRoundTable
  * may have been the last pending one.
  */
 export async function completeFullyReleasedRounds(tx: Tx): Promise<void> {
-  for (const round of await listFullyReleasedOpenRounds(tx.db)) await syncAppraisalRoundState(tx, round, 'scores-corrected')
+  for (const round of await listFullyReleasedOpenRounds(tx.db))
+    await syncAppraisalRoundState(tx, round, 'scores-corrected')
   await tx.flush()
 }
 
@@ -99,7 +119,11 @@ const noSuperiors = {
  * Returns who may sign a list of scores on paper, allowing for a list from the screening committee. If the list
  * includes the entering user's own score, the second person sees only that score for verification.
  */
-async function loadScoresSigningPolicy(typing: RecordingContext, on: PaperActTarget, scored: {officialId: string; score: number | null}[]) {
+async function loadScoresSigningPolicy(
+  typing: RecordingContext,
+  on: PaperActTarget,
+  scored: {officialId: string; score: number | null}[],
+) {
   const scores = new Map(scored.map(({officialId, score}) => [officialId, score]))
   const listed = await listOfficialIdsAndNames(typing.db, [...scores.keys()])
   const facts = listed
@@ -123,7 +147,13 @@ type ScoresPaper = Omit<ScannedPaper, 'doneOn'> & {doneOn: Day | null}
  * @returns The number of rows imported.
  * @throws Refusal conflict if there are none.
  */
-export async function importAppraisalScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, paper: ScoresPaper): Promise<number> {
+export async function importAppraisalScores(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  table: ParsedTable,
+  paper: ScoresPaper,
+): Promise<number> {
   const round = await lockEditableAppraisalRound(tx, id, ...announcedStates)
   const {rows, scoring} = await validateScoreRows(tx, deps.keys, round, table)
   const taken = rows.flatMap(({outcome, result}) => (result && outcome !== 'same' ? [result] : []))
@@ -143,7 +173,8 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
   const onForms = new Map<string, number | null>()
   for (const id of (await listDisabledModules(tx.db, tx.today)).includes('performance') ? [] : roundIds) {
     const round = await appraisalRounds.locked(tx, id, null)
-    if (mayEditRound(tx.ability, round) && !whyNotScorable(round, tx.today)) scorings.push(await loadScoreImportContext(tx, round))
+    if (mayEditRound(tx.ability, round) && !whyNotScorable(round, tx.today))
+      scorings.push(await loadScoreImportContext(tx, round))
     for (const form of await listRoundAppraisals(tx.db, id))
       if (can(tx.ability, 'read', appraisalResultSubject, form)) onForms.set(form.officialId, form.score)
   }
@@ -187,7 +218,13 @@ async function closeShares(tx: Tx, own: readonly AppraisalShareTable[]): Promise
   return []
 }
 
-async function recordResults(tx: Tx, deps: Deps, scoring: ScoreImportContext, taken: OfficialScore[], input: ScoresPaper) {
+async function recordResults(
+  tx: Tx,
+  deps: Deps,
+  scoring: ScoreImportContext,
+  taken: OfficialScore[],
+  input: ScoresPaper,
+) {
   const {round, people, known, shares} = scoring
   const paper = {...input, doneOn: input.doneOn ?? tx.today}
   assertAfterEnd(round, paper.doneOn)
@@ -214,7 +251,12 @@ async function recordResults(tx: Tx, deps: Deps, scoring: ScoreImportContext, ta
         behaviourScore: null,
         ...(unused.length === own.length && noSuperiors),
       }
-      await appraisalResultEntity.change(tx, await appraisalResultEntity.locked(tx, before.id, before.version), changes, 'recorded-from-paper')
+      await appraisalResultEntity.change(
+        tx,
+        await appraisalResultEntity.locked(tx, before.id, before.version),
+        changes,
+        'recorded-from-paper',
+      )
     } else if (person) added.push({...buildAppraisalTerms(round, person), ...result, unitId: person.unitId})
   }
   await deleteAppraisalShares(tx.db, dropped)
@@ -238,7 +280,8 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
     // The total may have replaced scores that were given on screen. Their levels stay for the assessor to send again.
     const reopened = {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0} as const
     const closedByTotal = own.filter(({scoredAt}) => scoredAt === null)
-    for (const share of closedByTotal.length > 0 ? closedByTotal : own) await appraisalShares.update(tx, share, reopened)
+    for (const share of closedByTotal.length > 0 ? closedByTotal : own)
+      await appraisalShares.update(tx, share, reopened)
     await deleteAppraisalReviews(tx.db, id)
     const unscored = {state: 'under-way', score: null, grade: null, scoredAt: null, toldOn: null} as const
     await appraisalResultEntity.change(tx, form, unscored, 'withdrawn', {reason})
@@ -255,7 +298,11 @@ export const appraisalScoresPaperAct: PaperAct = {
   label: 'paperScores.act',
   subject: roundSubject,
   power: async (typing, on) =>
-    loadScoresSigningPolicy(typing, on, (await listRoundAppraisals(typing.db, on.subjectId)).filter(isImportedAppraisal)),
+    loadScoresSigningPolicy(
+      typing,
+      on,
+      (await listRoundAppraisals(typing.db, on.subjectId)).filter(isImportedAppraisal),
+    ),
   mayKeep: canManageRoundPaperRecord,
   async correct(tx, entry, {doneOn}) {
     const round = await lockEditableAppraisalRound(tx, entry.subjectId, ...announcedStates)

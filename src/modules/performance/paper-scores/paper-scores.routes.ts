@@ -6,19 +6,19 @@ import {decodeRowPosition, type ParsedTable} from '#lib/tables'
 import {offerSigners, paperFields} from '#services/from-paper'
 import {
   addRowNote,
-  formatColumnProblem,
-  buildImportPanel,
   buildImportFormOptions,
-  sendExampleWorkbook,
+  buildImportPanel,
   findUploadedTable,
+  formatColumnProblem,
   loadUploadedFile,
   parseTableFile,
+  sendExampleWorkbook,
   tableUploadField,
 } from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, idParam, loadById, type Routes, translatorFor} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
-import {appraisalSubject, appraisalFormPath} from '../appraisal/appraisal.ts'
+import {appraisalFormPath, appraisalSubject} from '../appraisal/appraisal.ts'
 import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
 import {formatAppraisalScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -26,7 +26,13 @@ import {appraisalRounds} from '../round/round.store.ts'
 import {appraisalsCrumb, roundName, roundPath} from '../round/round.ts'
 import {listScoreScaleWarnings} from '../score-column.ts'
 import {assertRoundAcceptsScores, importAppraisalScores, withdrawImportedScore} from './paper-scores.actions.ts'
-import {maxScoreImportRows, paperScoresPath, type ScoreImportRow, scoreImportFormat, buildScoreImportFormat} from './paper-scores.ts'
+import {
+  buildScoreImportFormat,
+  maxScoreImportRows,
+  paperScoresPath,
+  type ScoreImportRow,
+  scoreImportFormat,
+} from './paper-scores.ts'
 import {validateScoreRows} from './score-rows.ts'
 
 const tones = {refused: 'danger', changed: 'info', new: 'good', same: 'neutral'} as const
@@ -78,7 +84,11 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       if (sent?.kind !== 'appraisal-scores' || sent.about.id !== round.id) throw notFound()
       if (!can(ctx.state.caller.ability, 'read', 'SentTable', sent)) throw notFound()
       const {bytes, answers} = await loadUploadedFile(deps, id)
-      return {...round, sent, table: await parseTableFile(deps, bytes, await buildScoreImportFormat(deps.db, round), answers, sent.name)}
+      return {
+        ...round,
+        sent,
+        table: await parseTableFile(deps, bytes, await buildScoreImportFormat(deps.db, round), answers, sent.name),
+      }
     },
     fields: {
       ...paperFields,
@@ -102,7 +112,8 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       const {rows} = await validateScoreRows({db: deps.db, ability: ctx.state.caller.ability}, deps.keys, round, table)
       const {reading} = table
       for (const {place, name, outcome, unmatched, result} of rows) {
-        for (const message of listScoreScaleWarnings(result?.score ?? null)) addRowNote(reading, 'noted', {place, name, message})
+        for (const message of listScoreScaleWarnings(result?.score ?? null))
+          addRowNote(reading, 'noted', {place, name, message})
         if (unmatched) addRowNote(reading, 'unmatched', {place, name, message: unmatched})
         if (outcome === 'same') addRowNote(reading, 'known', {place, name})
       }

@@ -2,7 +2,7 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {type TableForm, buildPeriodImportTarget} from '#lib/tables'
+import {buildPeriodImportTarget, type TableForm} from '#lib/tables'
 import {agencyTarget, personColumns} from '#modules/personnel'
 import type {ColumnProblem} from '#services/imports'
 import type {AppraisalRoundTable, AppraisalTable} from '../appraisal/tables.ts'

@@ -7,18 +7,25 @@ import {collectColumnProblems} from '#services/imports'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
 import {appraisalSubject, isScoredAndReleased} from '../appraisal/appraisal.ts'
-import {loadOverlappingAppraisalCheck, listRoundAppraisals, listOfficialsToAppraise, listRoundAppraisalShares} from '../appraisal/forms.store.ts'
-import {loadAppraisalHierarchy, listRoundUnitIds} from '../appraisal/house.store.ts'
+import {
+  listOfficialsToAppraise,
+  listRoundAppraisalShares,
+  listRoundAppraisals,
+  loadOverlappingAppraisalCheck,
+} from '../appraisal/forms.store.ts'
+import {listRoundUnitIds, loadAppraisalHierarchy} from '../appraisal/hierarchy.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {weightPlaces, fullWeight} from '../decimal.ts'
+import {fullWeight, weightPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
 import {normaliseImportText, parseRowWithFields} from '../import/read-rows.ts'
 import {unitsWithOwnRound} from '../round/round.store.ts'
 import {parseRatingBands} from '../round/round.ts'
 import {type ScoreImportRow, scoreImportFormat} from './paper-scores.ts'
 
-const scoreFields = {score: field.custom({kind: 'number'}, requiredDecimal({places: weightPlaces, min: 0, max: fullWeight}))}
+const scoreFields = {
+  score: field.custom({kind: 'number'}, requiredDecimal({places: weightPlaces, min: 0, max: fullWeight})),
+}
 
 const buildProblem = (at: string, key: string, values = {}) => problemAt(at, `paperScores.problem.${key}`, values)
 
@@ -27,7 +34,9 @@ type Bands = Parameters<typeof findGradeForScore>[1]
 /** Validates that the rating written in a row matches the rating that its score gives. */
 export function validateGradeMatchesScore(bands: Bands, score: number, written?: string): Problem[] {
   const grade = findGradeForScore(score, bands)
-  return grade && written && normaliseImportText(written) !== normaliseImportText(grade) ? [buildProblem('grade', 'grade', {grade})] : []
+  return grade && written && normaliseImportText(written) !== normaliseImportText(grade)
+    ? [buildProblem('grade', 'grade', {grade})]
+    : []
 }
 
 type ReadContext = {db: Reader; ability: Ability}
@@ -41,7 +50,9 @@ export type ScoreImportContext = Awaited<ReturnType<typeof loadScoreImportContex
 export async function loadScoreImportContext({db, ability}: ReadContext, round: AppraisalRoundTable) {
   const hierarchy = await loadAppraisalHierarchy(db, round.unitId, round)
   const unitIds = listRoundUnitIds(hierarchy, round.unitId, await unitsWithOwnRound(db, round))
-  const people = new Map((await listOfficialsToAppraise(db, unitIds, round.staffKind)).map((person) => [person.id, person]))
+  const people = new Map(
+    (await listOfficialsToAppraise(db, unitIds, round.staffKind)).map((person) => [person.id, person]),
+  )
   const known = new Map((await listRoundAppraisals(db, round.id)).map((form) => [form.officialId, form]))
   const shares = await listRoundAppraisalShares(db, round.id)
   const isElsewhere = await loadOverlappingAppraisalCheck(db, round)
@@ -58,7 +69,12 @@ export async function loadScoreImportContext({db, ability}: ReadContext, round: 
   return {round, people, known, shares, obstacle}
 }
 
-export async function validateScoreRows({db, ability}: ReadContext, keys: Keys, round: AppraisalRoundTable, table: ParsedTable) {
+export async function validateScoreRows(
+  {db, ability}: ReadContext,
+  keys: Keys,
+  round: AppraisalRoundTable,
+  table: ParsedTable,
+) {
   const scoring = await loadScoreImportContext({db, ability}, round)
   const find = await officialFinder(db, keys, table.rows, {
     provinceId: await provinceOfUnit(db, round.unitId),

@@ -21,7 +21,7 @@ import {formatValue, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import {levelPoints} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {loadAgreementWithIndicators, findAgreementPaperSigner} from './paper.store.ts'
+import {findAgreementPaperSigner, loadAgreementWithIndicators} from './paper.store.ts'
 
 export const thai = translator('th')
 export const formatAgreementDate = (day: Day): string => formatDay(day, 'th', 'long')

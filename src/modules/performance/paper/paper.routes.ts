@@ -11,7 +11,7 @@ import {formatReportVerification} from '../report/report.page.ts'
 import {listOutdatedReports} from '../report/report.store.ts'
 import {agreementDocumentTemplate} from './agreement.paper.ts'
 import {loadAgreementWithIndicators, loadPeriodReportAndResults} from './paper.store.ts'
-import {buildAgreementReportDocument, agreementReportTemplate} from './report.paper.ts'
+import {agreementReportTemplate, buildAgreementReportDocument} from './report.paper.ts'
 
 /** Registers the routes that print an agreement and its reports as official documents. */
 export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
@@ -39,7 +39,9 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     const outdated = (await listOutdatedReports(deps.db, [found.agreement])).find((each) => each.period === period)
     // The verification note applies only to the latest version, so it is omitted when a specific version is requested.
-    const text = outdated ? formatOutdatedReportWarning(outdated, t) : !ctx.query.edition && formatReportVerification(report, t)
+    const text = outdated
+      ? formatOutdatedReportWarning(outdated, t)
+      : !ctx.query.edition && formatReportVerification(report, t)
     const since = text ? [{text, href: null}] : []
     await showIssuedDocument(ctx, deps, agreementReportTemplate, report.id, {drafting: !report.sentOn, since})
   })

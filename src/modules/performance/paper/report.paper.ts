@@ -8,17 +8,22 @@ import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documen
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {listUnitHeadRoles} from '../agreement/parties.ts'
-import {formatTopTarget, formatIndicatorValue} from '../dashboard/indicator-row.ts'
-import {getReportingPeriodEnd} from '../dashboard/standing.ts'
+import {formatIndicatorValue, formatTopTarget} from '../dashboard/indicator-row.ts'
+import {getReportingPeriodEnd} from '../dashboard/scoring.ts'
 import {formatScore, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {usesYearTargets} from '../indicator/measurement.ts'
 import {describeResultCalculation} from '../indicator/result.page.ts'
 import {highestScore} from '../indicator/score.ts'
-import {getReportProgress, calculatePeriodScore, formatWeightedScore, sumWeightNotDue} from '../report/report.ts'
+import {calculatePeriodScore, formatWeightedScore, getReportProgress, sumWeightNotDue} from '../report/report.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {formatAgreementDate, thai} from './agreement.paper.ts'
-import {loadAgreementWithIndicators, findAgreementPaperSigner, loadPeriodReportAndResults, agreementReportById} from './paper.store.ts'
+import {
+  agreementReportById,
+  findAgreementPaperSigner,
+  loadAgreementWithIndicators,
+  loadPeriodReportAndResults,
+} from './paper.store.ts'
 
 type ReportPayload = {
   agreement: AgreementTable
@@ -66,7 +71,15 @@ export const agreementReportTemplate: DocumentTemplate = {
 /**
  * Builds the model of the printed report. A submitted report uses the indicators and scale that it was submitted with.
  */
-export function buildAgreementReportDocument({agreement, indicators, period, results, report, unit, signer}: ReportPayload) {
+export function buildAgreementReportDocument({
+  agreement,
+  indicators,
+  period,
+  results,
+  report,
+  unit,
+  signer,
+}: ReportPayload) {
   const rows = getReportProgress(report ?? {period, progress: null}, indicators, results)
   const {score, reported} = calculatePeriodScore(rows)
   const weight = sumWeightNotDue(rows)
@@ -106,7 +119,8 @@ export function buildAgreementReportDocument({agreement, indicators, period, res
       const waits = result?.score === null && thai('agreement.field.notDue')
       const counts = result?.rollUp && sources && {count: Object.keys(sources.values).length, of: sources.of}
       const carried = counts && thai('agreement.grid.carried', counts)
-      const note = result && [waits, describeResultCalculation(row, thai), carried, result.note].filter(Boolean).join(' · ')
+      const note =
+        result && [waits, describeResultCalculation(row, thai), carried, result.note].filter(Boolean).join(' · ')
       return note ? [`ตัวชี้วัดที่ ${indicator.number}: ${note}`] : []
     }),
     texts: report

@@ -8,13 +8,24 @@ import {addAgreement, buildRecordedByColumns} from '../agreement/agreement.actio
 import {agreements} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {adaptIndicatorToTerms} from '../agreement/change.actions.ts'
-import {getPartyNamingDate, createAgreementPartyFinder} from '../agreement/parties.ts'
-import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/hand-on.actions.ts'
+import {createAgreementPartyFinder, getPartyNamingDate} from '../agreement/parties.ts'
+import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/cascade.actions.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
-import {updateDraftIndicator, lockAgreementDraft, reassignIndicatorOwner, saveDraftIndicators} from '../indicator/indicator.actions.ts'
+import {
+  lockAgreementDraft,
+  reassignIndicatorOwner,
+  saveDraftIndicators,
+  updateDraftIndicator,
+} from '../indicator/indicator.actions.ts'
 import {indicatorEvents} from '../indicator/indicator.store.ts'
-import {loadYearAgreementsWithIndicators, listOwnerlessIndicatorCopies, mapUnitsToSuccessors, listAgreementRenewals, loadServingOfficialUnits} from './renewal.store.ts'
-import {findMissingIndicators, buildAgreementPartyKey, type AgreementWithIndicators} from './renewal.ts'
+import {
+  listAgreementRenewals,
+  listOwnerlessIndicatorCopies,
+  loadServingOfficialUnits,
+  loadYearAgreementsWithIndicators,
+  mapUnitsToSuccessors,
+} from './renewal.store.ts'
+import {type AgreementWithIndicators, buildAgreementPartyKey, findMissingIndicators} from './renewal.ts'
 
 const ownerIds = (agreement?: AgreementWithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
@@ -80,7 +91,10 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
     }
     // Keep last year's agreed scale and periods, unless the framework itself has changed.
     const rules = getFrameworkVersion(side.framework, year, tx.today)
-    const terms = rules === getFrameworkVersion(side.framework, year - 1) ? {...source, periods: parseAgreementPeriods(source)} : rules
+    const terms =
+      rules === getFrameworkVersion(side.framework, year - 1)
+        ? {...source, periods: parseAgreementPeriods(source)}
+        : rules
     const id = target?.id ?? draftIds.get(key) ?? (await addAgreement(tx, parties, side, terms))
     draftIds.set(key, id)
     if (state === 'open') await copyIndicators(tx, source, id, ownerOf)
@@ -93,7 +107,12 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
  * Assigns a successor to next year's ownerless copies of an indicator. The copies omitted the departing owner, so that
  * owner's handover does not list them.
  */
-export async function reassignIndicatorCopies(tx: Tx, indicatorId: string, successorId: string, reason: string): Promise<void> {
+export async function reassignIndicatorCopies(
+  tx: Tx,
+  indicatorId: string,
+  successorId: string,
+  reason: string,
+): Promise<void> {
   for (const copy of await listOwnerlessIndicatorCopies(tx.db, tx.ability, indicatorId)) {
     const ownerOf = await createOwnerFilter(tx, [successorId], copy.fiscalYear)
     if (ownerOf(successorId, copy.unitId)) await reassignIndicatorOwner(tx, copy, successorId, reason)

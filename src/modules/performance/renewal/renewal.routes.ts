@@ -3,22 +3,22 @@ import {forbidden, notFound} from '#lib'
 import {addDays, fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  validateRowSelection,
   formGroup,
+  getPageReader,
   type PageReader,
   pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
   readPageOffset,
   tickFields,
   tickPage,
   toRowSelection,
+  validateRowSelection,
 } from '#web'
 import {agreementPath, agreementsPath, isAgreementInForce, renewalPath} from '../agreement/agreement.ts'
-import {buildAgreementYearLinks} from '../dashboard/reading.ts'
+import {buildAgreementYearLinks} from '../dashboard/year-context.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {renewAgreements, planAgreementRenewals} from './renewal.actions.ts'
+import {planAgreementRenewals, renewAgreements} from './renewal.actions.ts'
 import {isRenewalOfMergedUnit} from './renewal.ts'
 
 /** The default fiscal year is the one this many days ahead, so that August and September select the coming year. */

@@ -1,15 +1,30 @@
 import {type Ability, can, type Reader, visible} from '#core'
-import {loadUnitDirectoryOnDate, findExpectedLeaverIds, loadOfficialPositionsOnDate, findSuccessorUnit} from '#modules/personnel'
+import {
+  findExpectedLeaverIds,
+  findSuccessorUnit,
+  loadOfficialPositionsOnDate,
+  loadUnitDirectoryOnDate,
+} from '#modules/personnel'
 import type {Day} from '#thai'
 import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
 import {getPartyNamingDate} from '../agreement/parties.ts'
-import {isRenewalOfMergedUnit, type AgreementRenewal, buildAgreementPartyKey, shouldCopyIndicators, type AgreementWithIndicators} from './renewal.ts'
+import {
+  type AgreementRenewal,
+  type AgreementWithIndicators,
+  buildAgreementPartyKey,
+  isRenewalOfMergedUnit,
+  shouldCopyIndicators,
+} from './renewal.ts'
 
 /**
  * Loads a fiscal year's agreements with their indicators. If `ability` is given, only those that the user may draft are
  * included.
  */
-export async function loadYearAgreementsWithIndicators(db: Reader, year: number, ability?: Ability): Promise<AgreementWithIndicators[]> {
+export async function loadYearAgreementsWithIndicators(
+  db: Reader,
+  year: number,
+  ability?: Ability,
+): Promise<AgreementWithIndicators[]> {
   const all = selectAgreementsWithUnitName(db).where('agreement.fiscalYear', '=', year)
   const query = ability ? all.where(visible(ability, 'draft', 'Agreement', 'agreement')) : all
   const rows = await query.orderBy('agreement.id').execute()
@@ -56,14 +71,21 @@ export async function mapUnitsToSuccessors(db: Reader) {
 export async function loadServingOfficialUnits(db: Reader, officialIds: readonly (string | null)[], day: Day) {
   const gone = await findExpectedLeaverIds(db, officialIds, day)
   const ids = [...new Set(officialIds)].flatMap((id) => (id === null || gone.has(id) ? [] : id))
-  return new Map((await loadOfficialPositionsOnDate(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
+  return new Map(
+    (await loadOfficialPositionsOnDate(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]),
+  )
 }
 
 /**
  * Determines the renewal status of each of last year's agreements. Agreements of merged units come last, after those of
  * their successors.
  */
-export async function listAgreementRenewals(db: Reader, ability: Ability, year: number, today: Day): Promise<AgreementRenewal[]> {
+export async function listAgreementRenewals(
+  db: Reader,
+  ability: Ability,
+  year: number,
+  today: Day,
+): Promise<AgreementRenewal[]> {
   const sources = (await loadYearAgreementsWithIndicators(db, year - 1, ability)).filter(
     ({state, indicators}) => state !== 'cancelled' && indicators.length > 0,
   )
@@ -81,7 +103,8 @@ export async function listAgreementRenewals(db: Reader, ability: Ability, year: 
    * Identifies a group's new head from the agreement drafted for them, because no register records the heads of groups.
    */
   function newHeadOf(unitId: string) {
-    const ofGroup = (row: AgreementWithIndicators) => row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
+    const ofGroup = (row: AgreementWithIndicators) =>
+      row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
     const oldHeads = sources.filter(ofGroup).map(({officialId}) => officialId)
     const [only, ...others] = existing.filter((row) => ofGroup(row) && !oldHeads.includes(row.officialId))
     return others.length === 0 ? only?.officialId : null
@@ -98,7 +121,8 @@ export async function listAgreementRenewals(db: Reader, ability: Ability, year: 
     const renewal = {id, source, side, target}
     if (!units.has(unitId)) return {...renewal, state: 'unitClosed'}
     if (isGone && !newHead) return {...renewal, state: level === 'group' ? 'headGone' : 'makerGone'}
-    if (target) return {...renewal, state: target.level === level && shouldCopyIndicators(target, renewal) ? 'open' : 'done'}
+    if (target)
+      return {...renewal, state: target.level === level && shouldCopyIndicators(target, renewal) ? 'open' : 'done'}
     return {...renewal, state: own.some((row) => row.unitId === unitId) ? 'cancelled' : 'open'}
   }
 
@@ -110,6 +134,9 @@ export async function listAgreementRenewals(db: Reader, ability: Ability, year: 
 
 /** Counts last year's agreements that the user has yet to renew, and those already renewed. */
 export async function countAgreementRenewals(db: Reader, ability: Ability, year: number, today: Day) {
-  const {open = [], done = []} = Object.groupBy(await listAgreementRenewals(db, ability, year, today), ({state}) => state)
+  const {open = [], done = []} = Object.groupBy(
+    await listAgreementRenewals(db, ability, year, today),
+    ({state}) => state,
+  )
   return {open: open.length, done: done.length}
 }

@@ -23,23 +23,32 @@ export type AgreementRenewal = {
  * Returns a key for an agreement's framework and responsible party. An official's key ignores the unit, because an
  * official has one agreement wherever they work.
  */
-export const buildAgreementPartyKey = ({framework, unitId, officialId}: Omit<AgreementKey, 'level' | 'fiscalYear'>): string =>
-  `${framework} ${officialId ?? unitId}`
+export const buildAgreementPartyKey = ({
+  framework,
+  unitId,
+  officialId,
+}: Omit<AgreementKey, 'level' | 'fiscalYear'>): string => `${framework} ${officialId ?? unitId}`
 
 export const isRenewalOfMergedUnit = ({source, side}: Pick<AgreementRenewal, 'source' | 'side'>): boolean =>
   side.officialId === null && side.unitId !== source.unitId
 
-export const findMissingIndicators = (target: readonly IndicatorTable[], source: readonly IndicatorTable[]): IndicatorTable[] =>
-  source.filter(({name}) => !target.some((each) => wordKey(each.name) === wordKey(name)))
+export const findMissingIndicators = (
+  target: readonly IndicatorTable[],
+  source: readonly IndicatorTable[],
+): IndicatorTable[] => source.filter(({name}) => !target.some((each) => wordKey(each.name) === wordKey(name)))
 
 /**
  * Returns true if a draft should receive the source agreement's indicators. Each source is copied only once, and a
  * draft written by hand receives indicators only from a merged unit.
  */
-export function shouldCopyIndicators({state, indicators}: AgreementWithIndicators, renewal: Pick<AgreementRenewal, 'source' | 'side'>): boolean {
+export function shouldCopyIndicators(
+  {state, indicators}: AgreementWithIndicators,
+  renewal: Pick<AgreementRenewal, 'source' | 'side'>,
+): boolean {
   const offered = renewal.source.indicators
   if (state !== 'draft' || indicators.some(({previousId}) => offered.some(({id}) => id === previousId))) return false
   return (
-    findMissingIndicators(indicators, offered).length > 0 && (isRenewalOfMergedUnit(renewal) || indicators.every(({previousId}) => previousId))
+    findMissingIndicators(indicators, offered).length > 0 &&
+    (isRenewalOfMergedUnit(renewal) || indicators.every(({previousId}) => previousId))
   )
 }

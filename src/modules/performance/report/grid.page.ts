@@ -2,14 +2,20 @@ import {can, type Translate} from '#core'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import type {FileView} from '#services/files'
 import {type Fields, type FormModel, field, type PageReader, rowField} from '#web'
-import {type CascadedResult, listCombinableResults, hasComparableMeasure, lacksFractionParts, rollUpMethods} from '../cascade/roll-up.ts'
+import {
+  type CascadedResult,
+  hasComparableMeasure,
+  lacksFractionParts,
+  listCombinableResults,
+  rollUpMethods,
+} from '../cascade/roll-up.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import {findPreviousResult, resultToFormValues} from '../indicator/figures.ts'
 import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
-import {parseIndicatorFraction, fractionText, rollUpText, formatTargetsForPeriod} from '../indicator/measurement.ts'
+import {formatTargetsForPeriod, fractionText, parseIndicatorFraction, rollUpText} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {type ResultGrid, type ResultGridRow, isRollUpMandatory, type ResultGridRowInput} from './grid.ts'
+import {isRollUpMandatory, type ResultGrid, type ResultGridRow, type ResultGridRowInput} from './grid.ts'
 
 /**
  * Builds the fields of one row of the results grid. Without a row, it returns every possible field, for the API
@@ -97,7 +103,8 @@ export const buildResultGridView = (
         t('agreement.targetsAre', {targets: formatTargetsForPeriod(indicator, period, t)}),
         fractionText(indicator, t),
         rollUpText(indicator, t) || (isUnagreed ? t('agreement.grid.notAgreed') : ''),
-        before && t('agreement.grid.before', {months: before.period, value: formatIndicatorValue(before.value, indicator, t)}),
+        before &&
+          t('agreement.grid.before', {months: before.period, value: formatIndicatorValue(before.value, indicator, t)}),
       ].filter(Boolean),
       carried: seen.length > 0 || offer ? t('agreement.grid.carried', {count, of: carriers.length}) : null,
       carriers: seen.map((carrier) => ({name: carrier.name, text: formatCascadedResult(indicator, carrier, t)})),
@@ -111,7 +118,8 @@ function formatCascadedResult(indicator: IndicatorTable, carrier: CascadedResult
   const {isSent, value, numerator, denominator, weight, measure} = carrier
   if (!isSent) return t('agreement.report.open')
   if (carrier.notDue) return t('agreement.field.notDue')
-  if (lacksFractionParts(indicator, carrier)) return `${formatIndicatorValue(value, carrier, t)} · ${t('agreement.grid.noParts')}`
+  if (lacksFractionParts(indicator, carrier))
+    return `${formatIndicatorValue(value, carrier, t)} · ${t('agreement.grid.noParts')}`
   const fraction =
     numerator === null || denominator === null ? '' : ` (${formatValue(numerator)} ÷ ${formatValue(denominator)})`
   const use = hasComparableMeasure(indicator, carrier)

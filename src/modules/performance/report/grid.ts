@@ -3,18 +3,36 @@
 import type {Message, Problem} from '#lib'
 import {rowField, type Upload} from '#web'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
-import {type CascadedResult, listCombinableResults, type RollUpResult, calculateRollUpByMethod, findUnreflectedResults} from '../cascade/roll-up.ts'
+import {
+  type CascadedResult,
+  calculateRollUpByMethod,
+  findUnreflectedResults,
+  listCombinableResults,
+  type RollUpResult,
+} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
-import {type ResultCalculationBasis, listImplausibleResultWarnings, type ResultFigures, validateResultFigures, findPreviousResult, calculateResultValue} from '../indicator/figures.ts'
+import {
+  calculateResultValue,
+  findPreviousResult,
+  listImplausibleResultWarnings,
+  type ResultCalculationBasis,
+  type ResultFigures,
+  validateResultFigures,
+} from '../indicator/figures.ts'
 import {usesYearTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {type IndicatorProgress, buildPeriodProgress, agreementReportPath} from './report.ts'
+import {agreementReportPath, buildPeriodProgress, type IndicatorProgress} from './report.ts'
 import {describeUnreflectedValues} from './sources.ts'
 
-export const resultGridPath = (id: string, period: string | number): string => `${agreementReportPath(id, period)}/results`
+export const resultGridPath = (id: string, period: string | number): string =>
+  `${agreementReportPath(id, period)}/results`
 
 /** An indicator's row in the results grid. `mayWait` is true if its result can be reported as not due yet. */
-export type ResultGridRow = IndicatorProgress & {carriers: CascadedResult[]; offer: RollUpResult | undefined; mayWait: boolean}
+export type ResultGridRow = IndicatorProgress & {
+  carriers: CascadedResult[]
+  offer: RollUpResult | undefined
+  mayWait: boolean
+}
 
 /** Returns true if the agreed roll-up method yields a value, in which case no other value may be entered. */
 export const isRollUpMandatory = ({indicator, offer}: ResultGridRow): boolean => Boolean(indicator.rollUp && offer)
@@ -23,11 +41,18 @@ export const isRollUpMandatory = ({indicator, offer}: ResultGridRow): boolean =>
 export type ResultGrid = {period: number; rows: ResultGridRow[]; results: IndicatorResultTable[]; version: number}
 
 /** The input of one grid row, whose `key` is the indicator's ID. An absent or invalid field is undefined. */
-export type ResultGridRowInput = {key: string; note?: string | null; notDue?: boolean | null; evidence?: Upload[]} & Partial<
-  ResultFigures & ResultCalculationBasis
->
+export type ResultGridRowInput = {
+  key: string
+  note?: string | null
+  notDue?: boolean | null
+  evidence?: Upload[]
+} & Partial<ResultFigures & ResultCalculationBasis>
 
-type StoredGridData = {indicators: IndicatorTable[]; results: IndicatorResultTable[]; carriers: Map<string, CascadedResult[]>}
+type StoredGridData = {
+  indicators: IndicatorTable[]
+  results: IndicatorResultTable[]
+  carriers: Map<string, CascadedResult[]>
+}
 
 export function buildResultGrid(
   {edition, periods}: AgreementTable,
@@ -66,10 +91,15 @@ const pairRowsWithInput = ({rows}: ResultGrid, inputs: readonly ResultGridRowInp
 const hasFigures = ({value, numerator, denominator}: Partial<ResultFigures>): boolean =>
   [value, numerator, denominator].some((figure) => typeof figure === 'number')
 
-const buildProblems = (field: string, key: string, values = {}) => [{field, message: {key: `agreement.problem.${key}`, values}}]
+const buildProblems = (field: string, key: string, values = {}) => [
+  {field, message: {key: `agreement.problem.${key}`, values}},
+]
 
 /** Validates an indicator's result, whether it comes from the grid, its own form, a workbook or another module. */
-export function validateIndicatorResult({indicator, offer, mayWait}: ResultGridRow, input: Omit<ResultGridRowInput, 'key'>): Problem[] {
+export function validateIndicatorResult(
+  {indicator, offer, mayWait}: ResultGridRow,
+  input: Omit<ResultGridRowInput, 'key'>,
+): Problem[] {
   const wrong = validateResultFigures(indicator, input)
   if (wrong.length > 0) return wrong
   const value = calculateResultValue(indicator, input)

@@ -2,12 +2,17 @@
 // agreements' current results before display.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
-import {type CascadedResult, listCombinableResults, calculateRollUpByMethod, findUnreflectedResults} from '../cascade/roll-up.ts'
+import {
+  type CascadedResult,
+  calculateRollUpByMethod,
+  findUnreflectedResults,
+  listCombinableResults,
+} from '../cascade/roll-up.ts'
 import {formatScore, formatValue} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {getTargetsForPeriod} from '../indicator/measurement.ts'
 import {calculateIndicatorScore, calculateWeightedScore} from '../indicator/score.ts'
-import {type IndicatorProgress, agreementReportPath} from './report.ts'
+import {agreementReportPath, type IndicatorProgress} from './report.ts'
 
 /**
  * A submitted report that no longer matches the lower agreements. `changes` is keyed by indicator ID. `score` is the
@@ -19,7 +24,10 @@ export type OutdatedReport = {agreementId: string; period: number; score: number
  * Returns how the lower agreements' results have changed since a result was recorded, with the current rolled-up
  * `value`. Returns null if they still match.
  */
-export function detectCascadedChange({indicator, result, sources}: IndicatorProgress, carriers: readonly CascadedResult[] = []) {
+export function detectCascadedChange(
+  {indicator, result, sources}: IndicatorProgress,
+  carriers: readonly CascadedResult[] = [],
+) {
   if (!result) return null
   const change = (key: string, value: number | null = null) => {
     const count = listCombinableResults(indicator, carriers).length
@@ -51,7 +59,12 @@ export function detectOutdatedReport(
     rows.map(({indicator, result, change}) => ({
       weight: indicator.weight,
       score: change
-        ? calculateIndicatorScore({scale, direction: indicator.direction, targets: getTargetsForPeriod(indicator, period), value: change.value})
+        ? calculateIndicatorScore({
+            scale,
+            direction: indicator.direction,
+            targets: getTargetsForPeriod(indicator, period),
+            value: change.value,
+          })
         : (result?.score ?? null),
     })),
   )

@@ -1,7 +1,7 @@
 import {type Action, assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
-import {isOwnMatter, markFromPaper, type ScannedPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
+import {isOwnMatter, markFromPaper, type PaperAct, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
@@ -10,9 +10,15 @@ import {loadAgreementInterests, loadMakerSigningPolicy} from '../agreement/signe
 import {assertReportingPeriodOpen, recordIndicatorResult} from '../indicator/result.actions.ts'
 import {agreementReportTemplate} from '../paper/report.paper.ts'
 import type {AgreementReportTable} from '../tables.ts'
-import {findChangedResultRows, validateResultGrid, type ResultGridRowInput} from './grid.ts'
+import {findChangedResultRows, type ResultGridRowInput, validateResultGrid} from './grid.ts'
 import {detectCascadedChange} from './outdated.ts'
-import {lockAgreementReport, listOutdatedReports, loadResultGrid, agreementReports, listAgreementReports} from './report.store.ts'
+import {
+  agreementReports,
+  listAgreementReports,
+  listOutdatedReports,
+  loadResultGrid,
+  lockAgreementReport,
+} from './report.store.ts'
 import {calculatePeriodScore} from './report.ts'
 import {withCascadedSources} from './sources.ts'
 
@@ -88,7 +94,13 @@ export async function verifyReport(tx: Tx, id: string, period: number, version: 
   if (report.verifiedOn !== null) throw conflict('agreement.problem.verified')
   if ((await listOutdatedReports(tx.db, [{id}])).some((each) => each.period === period))
     throw conflict('agreement.problem.outdated')
-  await agreementReports.change(tx, report, {verifiedOn: tx.today, verifiedByName: tx.actor.name}, 'report-verified', about)
+  await agreementReports.change(
+    tx,
+    report,
+    {verifiedOn: tx.today, verifiedByName: tx.actor.name},
+    'report-verified',
+    about,
+  )
 }
 
 const unverified = {verifiedOn: null, verifiedByName: null}
@@ -114,7 +126,6 @@ export async function reopenReport(
   await agreementReports.change(tx, report, none, 'report-reopened', {...about, reason})
 }
 
-
 function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
   if (doneOn < endsOn) throw invalidField('doneOn', 'agreement.report.letter.beforeEnd', {day: endsOn})
 }
@@ -124,7 +135,13 @@ function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
  * @throws Refusal invalid if results are missing or the date is before the period's end; conflict if the report is
  * already submitted.
  */
-export async function recordAgreementReportFromLetter(tx: Tx, deps: Deps, id: string, period: number, input: ScannedPaper & ReportInput) {
+export async function recordAgreementReportFromLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  period: number,
+  input: ScannedPaper & ReportInput,
+) {
   const {achievements, obstacles, plans, version, doneOn} = input
   const {agreement, report} = await lockReportForAction(tx, id, period, 'reopen', version)
   assertAfterEnd(report, doneOn)

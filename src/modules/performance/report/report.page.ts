@@ -15,18 +15,18 @@ import {buildResultAssessmentView, describeResultCalculation, formatResultWithUn
 import {indicatorPath, indicatorResultPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {resultGridPath} from './grid.ts'
-import {type OutdatedReport, buildOutdatedReportNotice, detectOutdatedReport} from './outdated.ts'
+import {buildOutdatedReportNotice, detectOutdatedReport, type OutdatedReport} from './outdated.ts'
 import {
-  formatWeightNotDue,
-  type IndicatorProgress,
-  getReportProgress,
-  reportBadge,
   agreementReportPath,
-  reportState,
-  formatRevisedScore,
   calculatePeriodScore,
-  getReportVerificationState,
+  formatRevisedScore,
   formatWeightedScore,
+  formatWeightNotDue,
+  getReportProgress,
+  getReportVerificationState,
+  type IndicatorProgress,
+  reportBadge,
+  reportState,
   sumWeightNotDue,
 } from './report.ts'
 import {describeUnreflectedSources, withCascadedSources} from './sources.ts'
@@ -59,7 +59,9 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
   const complete = reported + notDue === fullWeight
   const outdated = detectOutdatedReport({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
   const rows = sent ? progress : progress.map((row) => withCascadedSources(row, carriers.get(row.indicator.id)))
-  const questions = rows.flatMap((row) => describeUnreflectedSources('question', row)).map(({key, values}) => t(key, values))
+  const questions = rows
+    .flatMap((row) => describeUnreflectedSources('question', row))
+    .map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
   const currentResult = ({id}: IndicatorTable) =>
     results.find((each) => each.indicatorId === id && each.period === report.period)
@@ -111,10 +113,15 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
-      targets: formatIndicatorTargets({...indicator, targets: JSON.stringify(getTargetsForPeriod(indicator, report.period))}, t),
+      targets: formatIndicatorTargets(
+        {...indicator, targets: JSON.stringify(getTargetsForPeriod(indicator, report.period))},
+        t,
+      ),
       hasYearTargets: usesYearTargets(indicator, report.period),
       // This link is for API clients. Users enter results in the grid.
-      record: writes ? {href: indicatorResultPath(indicator.id, report.period), label: getResultLinkLabel(result, t)} : null,
+      record: writes
+        ? {href: indicatorResultPath(indicator.id, report.period), label: getResultLinkLabel(result, t)}
+        : null,
       value: result ? formatResultWithUnit(indicator, result, t) : null,
       basis: describeResultCalculation({indicator, result, ...rest}, t),
       outdated: changeText(outdated?.changes.get(indicator.id)),
@@ -151,7 +158,10 @@ function button(
 }
 
 export function formatReportVerification(report: AgreementReportTable, t: PageReader['t']): string | null {
-  const key = getReportVerificationState(report) === 'verified' ? 'agreement.report.verifiedBy' : 'agreement.report.selfVerifiedBy'
+  const key =
+    getReportVerificationState(report) === 'verified'
+      ? 'agreement.report.verifiedBy'
+      : 'agreement.report.selfVerifiedBy'
   return report.verifiedOn && t(key, {name: report.verifiedByName ?? '', day: report.verifiedOn})
 }
 

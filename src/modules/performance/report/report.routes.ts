@@ -2,28 +2,28 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {offerSigners, paperFields} from '#services/from-paper'
-import {type Ctx, type FormState, field, formGroup, initialFormState, type Routes, getPageReader, show} from '#web'
+import {type Ctx, type FormState, field, formGroup, getPageReader, initialFormState, type Routes, show} from '#web'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
-import {loadRequestedAgreement} from '../agreement/agreement-of.routes.ts'
+import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {loadCascadedResults} from '../cascade/roll-up.store.ts'
 import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
 import {indicatorResultSubject} from '../indicator/result.ts'
-import {buildResultGridFields, buildResultGridView, buildResultGridValues} from './grid.page.ts'
-import {resultGridPath, validateResultGrid, listResultGridConfirmations} from './grid.ts'
+import {buildResultGridFields, buildResultGridValues, buildResultGridView} from './grid.page.ts'
+import {listResultGridConfirmations, resultGridPath, validateResultGrid} from './grid.ts'
 import {
-  recordAgreementReportFromLetter,
-  saveResultGrid,
-  reopenReport,
   agreementReportFields,
+  recordAgreementReportFromLetter,
+  reopenReport,
+  saveAgreementReportText,
+  saveResultGrid,
   submitAgreementReport,
   verifyReport,
   withdrawVerification,
-  saveAgreementReportText,
 } from './report.actions.ts'
 import {reportPage} from './report.page.ts'
-import {loadResultGrid, listAgreementReports} from './report.store.ts'
-import {hasReportingPeriodBegun, getReportProgress, agreementReportPath} from './report.ts'
+import {listAgreementReports, loadResultGrid} from './report.store.ts'
+import {agreementReportPath, getReportProgress, hasReportingPeriodBegun} from './report.ts'
 
 const reportRoutePattern = agreementReportPath(':id', ':period')
 const view = 'performance/report/show'
@@ -54,7 +54,9 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     },
     async requireOpen({agreement, report}) {
       if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-      if (!hasReportingPeriodBegun(await listAgreementReports(deps.db, agreement.id), report.period, deps.clock.today()))
+      if (
+        !hasReportingPeriodBegun(await listAgreementReports(deps.db, agreement.id), report.period, deps.clock.today())
+      )
         throw conflict('agreement.problem.periodToCome')
     },
     fields: {rows: buildResultGridFields([])},
@@ -94,7 +96,8 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     path: `${reportRoutePattern}/sending`,
     view,
     model: (record, {state}, ctx) => loadReportPage(ctx, deps, record, state),
-    run: (tx, {agreement, report}, _, {version}) => submitAgreementReport(tx, deps, agreement.id, report.period, version),
+    run: (tx, {agreement, report}, _, {version}) =>
+      submitAgreementReport(tx, deps, agreement.id, report.period, version),
     flash: 'agreement.said.reported',
   })
   form('verification', {
@@ -133,12 +136,19 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
 
 async function loadRequestedReport(ctx: Ctx, deps: Deps) {
   const agreement = await loadRequestedAgreement(ctx, deps)
-  const report = (await listAgreementReports(deps.db, agreement.id)).find(({period}) => period === Number(ctx.params.period))
+  const report = (await listAgreementReports(deps.db, agreement.id)).find(
+    ({period}) => period === Number(ctx.params.period),
+  )
   if (!report) throw notFound()
   return {agreement, report}
 }
 
-async function loadReportPage(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof loadRequestedReport>>, formState: FormState) {
+async function loadReportPage(
+  ctx: Ctx,
+  deps: Deps,
+  record: Awaited<ReturnType<typeof loadRequestedReport>>,
+  formState: FormState,
+) {
   const {agreement, report} = record
   const {db} = deps
   const reader = getPageReader(ctx, deps)

@@ -1,14 +1,14 @@
 import {
   type Ability,
-  sqlTrue,
   cached,
   cachedQuery,
+  createRowPrecheck,
   lockRow,
   type Reader,
   type SqlCondition,
+  sqlTrue,
   visible,
   type Writer,
-  createRowPrecheck,
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
@@ -20,8 +20,8 @@ import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {fullYearPeriod} from '../indicator/measurement.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
 import type {AgreementReportTable, AgreementTable} from '../tables.ts'
-import {type ResultGrid, buildResultGrid} from './grid.ts'
-import {type OutdatedReport, detectOutdatedReport} from './outdated.ts'
+import {buildResultGrid, type ResultGrid} from './grid.ts'
+import {detectOutdatedReport, type OutdatedReport} from './outdated.ts'
 import {getReportProgress} from './report.ts'
 
 export const agreementReports = withEvents('agreementReport', {
@@ -48,7 +48,8 @@ export const lockAgreementReport = (
     db.selectFrom('agreementReport').selectAll().where('agreementId', '=', agreementId).where('period', '=', period),
   ).executeTakeFirst()
 
-export const deleteAgreementReport = (db: Writer, id: string) => db.deleteFrom('agreementReport').where('id', '=', id).execute()
+export const deleteAgreementReport = (db: Writer, id: string) =>
+  db.deleteFrom('agreementReport').where('id', '=', id).execute()
 
 /** The periods for which a report or a result was written. */
 export async function listPeriodsWithData(db: Reader, agreementId: string): Promise<number[]> {
@@ -127,7 +128,12 @@ const hasOverdue = createRowPrecheck((db, today) =>
 )
 
 /** How many overdue reports the reader may send (or read), how many of them were returned, and the id of one agreement they belong to. */
-export async function countOverdueAgreementReports(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
+export async function countOverdueAgreementReports(
+  db: Reader,
+  ability: Ability,
+  today: Day,
+  may: 'report' | 'read' = 'report',
+) {
   const [row] = (await hasOverdue(db, ability.rulesFor(may, 'Agreement'), today))
     ? await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
     : []
@@ -226,7 +232,10 @@ const selectDependentReports = (db: Reader) =>
     .orderBy('report.period')
     .orderBy('report.id')
 
-async function detectOutdatedReports(db: Reader, query: ReturnType<typeof selectDependentReports>): Promise<OutdatedReport[]> {
+async function detectOutdatedReports(
+  db: Reader,
+  query: ReturnType<typeof selectDependentReports>,
+): Promise<OutdatedReport[]> {
   const found: (OutdatedReport | null)[] = []
   for (const [period, reports] of Map.groupBy(await query.execute(), (report) => report.period)) {
     const ids = reports.map(({agreementId}) => agreementId)
@@ -238,7 +247,10 @@ async function detectOutdatedReports(db: Reader, query: ReturnType<typeof select
 }
 
 export const listOutdatedReports = async (db: Reader, agreements: readonly {id: string}[]): Promise<OutdatedReport[]> =>
-  detectOutdatedReports(db, selectDependentReports(db).where('agreement.id', 'in', ['', ...agreements.map(({id}) => id)]))
+  detectOutdatedReports(
+    db,
+    selectDependentReports(db).where('agreement.id', 'in', ['', ...agreements.map(({id}) => id)]),
+  )
 
 const outdatedSince = cached((db, rows: SqlCondition, fiscalYear: number) =>
   detectOutdatedReports(db, selectDependentReports(db).where('agreement.fiscalYear', '>=', fiscalYear).where(rows)),

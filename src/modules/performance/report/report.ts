@@ -5,7 +5,7 @@ import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {formatScore, formatWeight, multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import {formatScore, formatWeight, fullWeight, multiplyDivideRounded} from '../decimal.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import {isIndicatorDropped, weightsTotal} from '../indicator/indicator.ts'
 import {withMeasurementDefaults} from '../indicator/measurement.ts'
@@ -13,7 +13,8 @@ import {calculateWeightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {sentProgressSchema} from './sent-progress.schema.ts'
 
-export const agreementReportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
+export const agreementReportPath = (id: string, period: string | number): string =>
+  `${agreementPath(id)}/reports/${period}`
 
 type Values = Record<string, number | null>
 
@@ -60,7 +61,8 @@ export const getReportProgress = (
   {period, progress}: Pick<AgreementReportTable, 'period' | 'progress'>,
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
-): IndicatorProgress[] => (progress === null ? buildPeriodProgress(indicators, results, period) : parseStoredProgress(progress))
+): IndicatorProgress[] =>
+  progress === null ? buildPeriodProgress(indicators, results, period) : parseStoredProgress(progress)
 
 export const calculatePeriodScore = (rows: readonly IndicatorProgress[]) =>
   calculateWeightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
@@ -86,14 +88,19 @@ export const formatWeightNotDue = (weight: number, t: Translate): string | null 
  * Formats a result's weighted contribution to the period's score. Indicators that are not due yet are excluded from the
  * total weight.
  */
-export const formatWeightedScore = ({indicator, result}: IndicatorProgress, rows: readonly IndicatorProgress[]): string | null =>
+export const formatWeightedScore = (
+  {indicator, result}: IndicatorProgress,
+  rows: readonly IndicatorProgress[],
+): string | null =>
   result?.score == null
     ? null
     : formatScore(multiplyDivideRounded(indicator.weight, result.score, fullWeight - sumWeightNotDue(rows)))
 
 /** Keeps only the results of submitted reports, which are all that a read-only user may see. */
-export const filterSubmittedResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
-  results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
+export const filterSubmittedResults = (
+  results: readonly IndicatorResultTable[],
+  reports: readonly AgreementReportTable[],
+) => results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
 
 export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportTable) {
   if (sentOn === null) return returnReason === null ? 'draft' : 'returned'
@@ -118,12 +125,16 @@ const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 
 
 export function reportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
   if (isOutdated) return {tone: 'attention', label: t('agreement.outdated.badge')}
-  if (getReportVerificationState(report) === 'selfVerified') return {tone: 'info', label: t('agreement.report.selfVerified')}
+  if (getReportVerificationState(report) === 'selfVerified')
+    return {tone: 'info', label: t('agreement.report.selfVerified')}
   const state = reportState(report)
   const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}
 }
 
 /** Returns true if a period is open for results, which it is once all earlier periods have ended. */
-export const hasReportingPeriodBegun = (reports: readonly AgreementReportTable[], period: number, today: Day): boolean =>
-  reports.every((report) => report.period >= period || report.endsOn < today)
+export const hasReportingPeriodBegun = (
+  reports: readonly AgreementReportTable[],
+  period: number,
+  today: Day,
+): boolean => reports.every((report) => report.period >= period || report.endsOn < today)

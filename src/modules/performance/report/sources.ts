@@ -1,13 +1,16 @@
 // Compares an indicator's result with the results that lower agreements reported, for a report's submitter and readers.
 import type {Message} from '#lib'
-import {type CascadedResult, listCombinableResults, findUnreflectedResults} from '../cascade/roll-up.ts'
+import {type CascadedResult, findUnreflectedResults, listCombinableResults} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
 import type {IndicatorTable, RollUpMethod} from '../tables.ts'
 import type {IndicatorProgress} from './report.ts'
 
 const mapValuesById = (rows: readonly CascadedResult[]) => Object.fromEntries(rows.map(({id, value}) => [id, value]))
 
-export function withCascadedSources({indicator, result}: IndicatorProgress, carriers: readonly CascadedResult[] = []): IndicatorProgress {
+export function withCascadedSources(
+  {indicator, result}: IndicatorProgress,
+  carriers: readonly CascadedResult[] = [],
+): IndicatorProgress {
   const values = mapValuesById(listCombinableResults(indicator, carriers))
   const others = mapValuesById(result ? findUnreflectedResults(indicator, result, carriers) : [])
   return {indicator, result, sources: {of: carriers.length, values, unaccounted: others}}
@@ -29,5 +32,8 @@ export function describeUnreflectedValues(
   return [{key: `agreement.difference.${as}.${kind}`, values: {number, figures}}]
 }
 
-export const describeUnreflectedSources = (as: 'remark' | 'question', {indicator, result, sources}: IndicatorProgress): Message[] =>
+export const describeUnreflectedSources = (
+  as: 'remark' | 'question',
+  {indicator, result, sources}: IndicatorProgress,
+): Message[] =>
   describeUnreflectedValues(as, indicator, result?.rollUp ?? null, Object.values(sources?.unaccounted ?? {}))

@@ -10,7 +10,11 @@ import {agreementReportPath} from './report.ts'
  * Builds the list of outdated, unverified and overdue reports. `may` selects the overdue reports that the user may
  * submit (`report`) or may read (`read`).
  */
-export async function buildPendingReportsList(db: Reader, {ability, today, lang, t}: PageReader, may: 'report' | 'read') {
+export async function buildPendingReportsList(
+  db: Reader,
+  {ability, today, lang, t}: PageReader,
+  may: 'report' | 'read',
+) {
   const [outdated, unverified, unsent] = await Promise.all([
     canSome(ability, 'reopen', 'Agreement') ? listRecentOutdatedReports(db, ability, 'reopen', today) : [],
     canSome(ability, 'verify', 'Agreement') ? listReportsToVerify(db, ability) : [],

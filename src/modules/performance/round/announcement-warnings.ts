@@ -5,7 +5,7 @@ import {isSourceConfirmed} from '#services/settings'
 import {type Day, daysBetween} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {roundById} from './round.store.ts'
-import {roundSubject, getRoundScheme} from './round.ts'
+import {getRoundScheme, roundSubject} from './round.ts'
 
 /**
  * Returns a warning that the legal source cited in a round's announcement is unconfirmed, or undefined if it is
@@ -19,7 +19,10 @@ export async function findAppraisalSourceWarning(db: Reader, round: AppraisalRou
 }
 
 /** Returns a warning if the round has begun although its rules are not announced. */
-export function getLateAnnouncementWarning({announcedOn, startsOn}: AppraisalRoundTable, today: Day): Message | undefined {
+export function getLateAnnouncementWarning(
+  {announcedOn, startsOn}: AppraisalRoundTable,
+  today: Day,
+): Message | undefined {
   const days = daysBetween(startsOn, today)
   return announcedOn === null && days > 0 ? {key: 'appraisalRound.notAnnounced', values: {days}} : undefined
 }

@@ -2,18 +2,23 @@
 
 import {notFound} from '#lib'
 import {
-  loadApprovalKinds,
-  parseDecisionContent,
-  listRecordDecisions,
   findOfficeHolderOn,
+  formatOfficePosition,
+  listDecisionSteps,
+  listRecordDecisions,
+  loadApprovalKinds,
   loadLetterhead,
   loadOfficeNames,
-  formatOfficePosition,
+  parseDecisionContent,
   toDocumentView,
-  listDecisionSteps,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, readSignatureLines, unarchivedDocumentsQuery} from '#services/documents'
-import {roundById, appraisalRounds} from './round.store.ts'
+import {
+  type DocumentTemplate,
+  type RequireAuthor,
+  readSignatureLines,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
+import {appraisalRounds, roundById} from './round.store.ts'
 import {roundMatter, roundPath, roundRecord, roundSubject} from './round.ts'
 
 export const requireRoundAuthor: RequireAuthor = async (_, db, {ability}, id) => {

@@ -6,13 +6,14 @@ import {pluckIds} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
 import {type Disposable, wipeServiceData} from '#services/disposal'
 import {type Day, fullName} from '#thai'
-import {appraisalSubject, grievanceSubject, appraisalResultSubject} from '../appraisal/appraisal.ts'
+import {appraisalResultSubject, appraisalSubject, grievanceSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {appraisalRuleSubject} from '../calibration/rule-subject/index.ts'
 import {appraisalRounds} from './round.store.ts'
 import {roundCode, roundSubject} from './round.ts'
 
-const selectAppraisals = (db: Reader, roundId: string) => db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
+const selectAppraisals = (db: Reader, roundId: string) =>
+  db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
 
 const selectShares = (db: Reader, roundId: string) =>
   selectAppraisals(db, roundId).innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')

@@ -2,7 +2,7 @@
 // HR released the results in Mukda.
 import {assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {findFirstDateAfterRelease, moveReleaseDate} from './release-date.store.ts'
@@ -39,5 +39,9 @@ export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, ve
   const latest = await findFirstDateAfterRelease(tx.db, id, former)
   if (latest && toldOn > latest) throw invalidField('toldOn', 'appraisalRound.releaseDate.tooLate', {day: latest})
   await moveReleaseDate(tx.db, id, former, toldOn)
-  await appraisalRounds.change(tx, round, {toldOn}, 'release-corrected', {before: {toldOn: former}, after: {toldOn}, reason})
+  await appraisalRounds.change(tx, round, {toldOn}, 'release-corrected', {
+    before: {toldOn: former},
+    after: {toldOn},
+    reason,
+  })
 }

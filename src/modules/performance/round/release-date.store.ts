@@ -5,7 +5,11 @@ import type {Day} from '#thai'
  * Returns the earliest date of anything that must follow a round's first release: a later release, an acknowledgement,
  * a grievance or the publication of top ratings.
  */
-export async function findFirstDateAfterRelease(db: Reader, roundId: string, releasedOn: Day): Promise<Day | undefined> {
+export async function findFirstDateAfterRelease(
+  db: Reader,
+  roundId: string,
+  releasedOn: Day,
+): Promise<Day | undefined> {
   const forms = await db
     .selectFrom('appraisal')
     .leftJoin('appraisalGrievance as grievance', 'grievance.appraisalId', 'appraisal.id')

@@ -26,7 +26,10 @@ export async function loadAppraisalRoundsEndingOn(db: Reader, provinceId: string
     .orderBy('round.id')
     .execute()
   const main = rounds.find(({unitId}) => unitId === provinceId) ?? rounds[0]
-  const bands = [...(main ? [] : getAppraisalScheme(staffKind, endsOn).bands), ...[main ?? [], rounds].flat().flatMap(parseRatingBands)]
+  const bands = [
+    ...(main ? [] : getAppraisalScheme(staffKind, endsOn).bands),
+    ...[main ?? [], rounds].flat().flatMap(parseRatingBands),
+  ]
   return {
     ids: rounds.map(({id}) => id),
     main: main && {...main, href: roundPath(main.id)},
@@ -38,7 +41,11 @@ export async function loadAppraisalRoundsEndingOn(db: Reader, provinceId: string
  * The scores that count for pay: results that were released, and signed totals that wait for the screening. A score
  * that superiors are still reviewing may change, and does not count.
  */
-export async function loadScoresForSalaryIncrease(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
+export async function loadScoresForSalaryIncrease(
+  db: Reader,
+  roundIds: readonly string[],
+  officialIds: string[] | null = null,
+) {
   const rows = await db
     .selectFrom('appraisal')
     .select(['officialId', 'score', 'grade', 'state', 'acknowledgedOn', 'resultsScore', 'behaviourScore'])
@@ -46,18 +53,26 @@ export async function loadScoresForSalaryIncrease(db: Reader, roundIds: readonly
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
     .where('state', 'in', ['reviewed', 'told', 'acknowledged'])
     .execute()
-  return new Map(rows.filter((row) => row.state !== 'reviewed' || isImportedAppraisal(row)).map((row) => [row.officialId, row]))
+  return new Map(
+    rows.filter((row) => row.state !== 'reviewed' || isImportedAppraisal(row)).map((row) => [row.officialId, row]),
+  )
 }
 
 /** Returns the total on an official's form in these rounds, if this reader can replace it by a signed total. */
-export async function findReplaceableScore(db: Reader, ability: Ability, roundIds: readonly string[], officialId: string) {
+export async function findReplaceableScore(
+  db: Reader,
+  ability: Ability,
+  roundIds: readonly string[],
+  officialId: string,
+) {
   const form = await db
     .selectFrom('appraisal')
     .selectAll()
     .where('roundId', 'in', ['', ...roundIds])
     .where('officialId', '=', officialId)
     .executeTakeFirst()
-  if (!form || form.score === null || isScoredAndReleased(form) || !can(ability, 'edit', appraisalSubject, form)) return null
+  if (!form || form.score === null || isScoredAndReleased(form) || !can(ability, 'edit', appraisalSubject, form))
+    return null
   return {score: form.score, isFromPaper: isImportedAppraisal(form)}
 }
 
@@ -74,4 +89,5 @@ export async function listAppraisedOfficialIds(db: Reader, roundIds: readonly st
   return new Set(rows.map(({officialId}) => officialId))
 }
 
-export const screeningCommittees = (db: Reader, ability: Ability) => committeesOfKind(db, ability, screeningCommitteeKind)
+export const screeningCommittees = (db: Reader, ability: Ability) =>
+  committeesOfKind(db, ability, screeningCommitteeKind)

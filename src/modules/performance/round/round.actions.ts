@@ -1,27 +1,33 @@
 import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {
-  correctEarlierApproval,
   type ApprovalResult,
-  buildOfficeAuthority,
-  submitForApproval,
   type ApprovalRouting,
+  buildOfficeAuthority,
+  correctEarlierApproval,
+  submitForApproval,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
-import {type PaperActTarget, markFromPaper, type ScannedPaper, type PaperAct, type RecordingContext} from '#services/from-paper'
+import {
+  markFromPaper,
+  type PaperAct,
+  type PaperActTarget,
+  type RecordingContext,
+  type ScannedPaper,
+} from '#services/from-paper'
 import {announcementRegister, validateTypedNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
-import type {AppraisalRoundTable, AppraisalRoundState} from '../appraisal/tables.ts'
+import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
 import {fullWeight} from '../decimal.ts'
 import {roundAnnouncementTemplate} from './announcement.paper.ts'
 import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
 import {type Competencies, competencyPositionTypes, getDefaultCompetencies} from './competencies.ts'
-import type {RoundRulesInput, RoundPublicationInput} from './round.fields.ts'
-import {roundById, appraisalRounds, roundsOfUnit, listAppraisableUnits} from './round.store.ts'
+import type {RoundPublicationInput, RoundRulesInput} from './round.fields.ts'
+import {appraisalRounds, listAppraisableUnits, roundById, roundsOfUnit} from './round.store.ts'
 import {parseRatingBands, roundMatter, roundRecord, roundSubject} from './round.ts'
-import {listAppraisalPeriods, getAppraisalScheme, appraisedStaffKinds} from './scheme.ts'
+import {appraisedStaffKinds, getAppraisalScheme, listAppraisalPeriods} from './scheme.ts'
 
 /**
  * Loads the rating bands from the office's setting, as JSON by staff category. The bands of an announced round take
@@ -92,7 +98,10 @@ const copyRoundRules = (earlier: AppraisalRoundTable) => ({
 })
 
 function buildDefaultRules(staffKind: string, fiscalYear: number) {
-  const {method, resultsWeight, probationResultsWeight, bands} = getAppraisalScheme(staffKind, fiscalYearStart(fiscalYear))
+  const {method, resultsWeight, probationResultsWeight, bands} = getAppraisalScheme(
+    staffKind,
+    fiscalYearStart(fiscalYear),
+  )
   return {
     method,
     resultsWeight,
@@ -109,7 +118,11 @@ function buildDefaultRules(staffKind: string, fiscalYear: number) {
  * Locks an appraisal round that the user may edit.
  * @throws Refusal not-found or forbidden; conflict if its status is not one of `states`.
  */
-export async function lockEditableAppraisalRound(tx: Tx, id: string, ...states: AppraisalRoundState[]): Promise<AppraisalRoundTable> {
+export async function lockEditableAppraisalRound(
+  tx: Tx,
+  id: string,
+  ...states: AppraisalRoundState[]
+): Promise<AppraisalRoundTable> {
   const round = await appraisalRounds.lockForUpdate(tx, id, 'edit', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
@@ -125,7 +138,9 @@ export async function updateAppraisalRoundRules(tx: Tx, id: string, input: Round
   const grades = parseRatingBands(round).map(({grade}, at) => ({grade, from: bands[at]?.from ?? 0}))
   const competencies: Competencies = {
     forAll,
-    byType: Object.fromEntries(competencyPositionTypes.map((type, at) => [type, distinctLines(byType[at]?.names ?? '')])),
+    byType: Object.fromEntries(
+      competencyPositionTypes.map((type, at) => [type, distinctLines(byType[at]?.names ?? '')]),
+    ),
   }
   const changes = {...rules, bands: JSON.stringify(grades), competencies: JSON.stringify(competencies)}
   await appraisalRounds.change(tx, round, changes, 'settled')
@@ -178,7 +193,12 @@ export async function reopenRound(tx: Tx, id: string): Promise<void> {
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(tx: Tx, deps: Deps, id: string, input: RoundPublicationInput & OriginalInput): Promise<void> {
+export async function announceRound(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: RoundPublicationInput & OriginalInput,
+): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'approved')
   const {version, scan, signerChanges, ...published} = input
   assertUnchanged(round, version)
@@ -220,14 +240,23 @@ export async function assertValidAnnouncementNumber(
 export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
   can(ability, 'edit', roundSubject, round)
 
-
-type SignedAnnouncementInput = ScannedPaper & {paperNumber: string; signer: string; signerPost: string | null; version: number}
+type SignedAnnouncementInput = ScannedPaper & {
+  paperNumber: string
+  signer: string
+  signerPost: string | null
+  version: number
+}
 
 /**
  * Records a round's announcement that was signed on paper before it was entered in Mukda.
  * @throws Refusal invalid on `doneOn` or `paperNumber`; conflict unless the round is a draft.
  */
-export async function recordRoundAnnouncementFromPaper(tx: Tx, deps: Deps, id: string, input: SignedAnnouncementInput): Promise<void> {
+export async function recordRoundAnnouncementFromPaper(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: SignedAnnouncementInput,
+): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
   assertUnchanged(round, input.version)
   const {doneOn, paperNumber} = input
@@ -250,7 +279,11 @@ export const canManageRoundPaperRecord: NonNullable<PaperAct['mayKeep']> = async
  * Returns who may sign a round's documents on paper: the governor, the positions in `others` and, for an agency's own
  * round, its head.
  */
-export async function loadRoundSigningPolicy(typing: RecordingContext, {subjectId, unitId}: PaperActTarget, others: Office[] = []) {
+export async function loadRoundSigningPolicy(
+  typing: RecordingContext,
+  {subjectId, unitId}: PaperActTarget,
+  others: Office[] = [],
+) {
   const heads =
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
   return buildOfficeAuthority(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})

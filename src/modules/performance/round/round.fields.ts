@@ -3,12 +3,12 @@ import type {Problem} from '#lib'
 import {field, type VersionedInput} from '#web'
 import {problemAt, requiredLineList} from '#web/fields'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {formatWeight, weightPlaces, fullWeight} from '../decimal.ts'
+import {formatWeight, fullWeight, weightPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
 import {rowKeys} from '../forms.ts'
 import {competencyPositionTypes} from './competencies.ts'
-import {parseRatingBands, parseRoundCompetencies, getRoundScheme} from './round.ts'
-import type {RatingBand, AppraisalScheme} from './scheme.ts'
+import {getRoundScheme, parseRatingBands, parseRoundCompetencies} from './round.ts'
+import type {AppraisalScheme, RatingBand} from './scheme.ts'
 
 const percent = requiredDecimal({places: weightPlaces, min: 0, max: fullWeight})
 
@@ -73,7 +73,10 @@ export const validateRoundRules = (input: Partial<RoundRulesInput>, round: Appra
   ...validateDeadlines(input, round),
 ]
 
-function validateWeights({resultsWeight, behaviourWeight}: Partial<RoundRulesInput>, {resultsAtLeast}: AppraisalScheme): Problem[] {
+function validateWeights(
+  {resultsWeight, behaviourWeight}: Partial<RoundRulesInput>,
+  {resultsAtLeast}: AppraisalScheme,
+): Problem[] {
   const problems: Problem[] = []
   if (resultsWeight !== undefined && resultsWeight < resultsAtLeast)
     problems.push(problemAt('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)}))
@@ -103,5 +106,8 @@ function validateDeadlines(input: Partial<RoundRulesInput>, {startsOn, endsOn}: 
   })
 }
 
-export const roundPublicationFields = {announcementNumber: field.text(120, {width: 'medium'}), announcedOn: field.actDay()}
+export const roundPublicationFields = {
+  announcementNumber: field.text(120, {width: 'medium'}),
+  announcedOn: field.actDay(),
+}
 export type RoundPublicationInput = VersionedInput<typeof roundPublicationFields>

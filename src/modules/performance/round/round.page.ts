@@ -5,9 +5,9 @@ import {bangkokDay, daysBetween, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {appraisalStatusBadge} from '../appraisal/appraisal.page.ts'
 import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
-import {appraisalsToAssessPath, appraisalFormPath, appraisalsToReviewPath} from '../appraisal/appraisal.ts'
+import {appraisalFormPath, appraisalsToAssessPath, appraisalsToReviewPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {unitAssessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
+import {unitAssessorSubject, unitAssessorsPath} from '../assessor/unit-assessor.ts'
 import {buildCalibrationMenu} from '../calibration/calibration.ts'
 import {roundScreeningPath} from '../calibration/screening/index.ts'
 import {formatWeight} from '../decimal.ts'
@@ -15,6 +15,7 @@ import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import type {AppraisalRoundRow} from './round.store.ts'
 import {
   appraisalsPath,
+  getRoundScheme,
   parseRatingBands,
   parseRoundCompetencies,
   releaseDatePath,
@@ -24,7 +25,6 @@ import {
   roundSubject,
   roundsPath,
   roundTones,
-  getRoundScheme,
 } from './round.ts'
 
 /** The URL path of salary rounds, duplicated here because importing it from the salary module would create a cycle. */
@@ -265,7 +265,12 @@ export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: P
       href: appraisalsToAssessPath,
       icon: 'clipboard',
     },
-    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: appraisalsToReviewPath, icon: 'eye'},
+    {
+      shown: canSome(ability, 'review', 'Appraisal'),
+      label: 'appraisal.toReview',
+      href: appraisalsToReviewPath,
+      icon: 'eye',
+    },
     {
       shown: canSome(ability, 'edit', unitAssessorSubject),
       label: 'unitAssessor.many',

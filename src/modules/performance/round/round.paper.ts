@@ -5,10 +5,10 @@ import {orNotFound, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
-  type DocumentBlock,
-  numericCell,
   createNameFreezer,
+  type DocumentBlock,
+  documentCell,
+  numericCell,
 } from '#services/approvals'
 import {type PlaceholderValue, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
@@ -16,9 +16,17 @@ import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {requireRoundAuthor} from './announcement.paper.ts'
 import {findAppraisalSourceWarning} from './announcement-warnings.ts'
-import {proposeRound, reopenRound, finishRoundApproval} from './round.actions.ts'
+import {finishRoundApproval, proposeRound, reopenRound} from './round.actions.ts'
 import {type AppraisalRoundRow, roundById} from './round.store.ts'
-import {parseRatingBands, parseRoundCompetencies, isCivilServantRound, roundMatter, roundPath, roundSubject, getRoundScheme} from './round.ts'
+import {
+  getRoundScheme,
+  isCivilServantRound,
+  parseRatingBands,
+  parseRoundCompetencies,
+  roundMatter,
+  roundPath,
+  roundSubject,
+} from './round.ts'
 
 export const roundApproval: ApprovalKind = {
   label: 'appraisalRound.announcement',
@@ -54,7 +62,9 @@ const formatLongDate = (day: string) => formatDay(day, 'th', 'long')
  * Formats a round's period, such as 'รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'. The number is omitted if there is one round a
  * year.
  */
-export function formatAppraisalPeriod(round: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>) {
+export function formatAppraisalPeriod(
+  round: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>,
+) {
   const number = getRoundScheme(round).rounds.length > 1 ? `รอบที่ ${round.number} ` : ''
   return `${number}ประจำปีงบประมาณ พ.ศ. ${round.fiscalYear}`
 }
@@ -77,7 +87,11 @@ const textWithCitationAtEnd = defaultText
   .replace(' {หลักเกณฑ์ที่อ้างถึง}', '')
   .replace('{กำหนดเวลา}', '{กำหนดเวลา}\n{หลักเกณฑ์ที่อ้างถึง}')
 
-async function buildRoundRequest(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
+async function buildRoundRequest(
+  db: Reader,
+  id: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
   const {say, usedNames} = createNameFreezer(frozen)

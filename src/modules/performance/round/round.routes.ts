@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import {paperApprovalFields, decisionPath, buildProposalForm, decisionStateBadge} from '#services/approvals'
+import {buildProposalForm, decisionPath, decisionStateBadge, paperApprovalFields} from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
 import {draftCallout, originalFields, showIssuedDocument, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
@@ -11,14 +11,14 @@ import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
   correctionReason,
-  loadEarlierWorkCard,
   field,
   formGroup,
+  getPageReader,
   idParam,
+  loadEarlierWorkCard,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalButton,
@@ -26,15 +26,15 @@ import {
 import {releaseAppraisalResults} from '../appraisal/appraisal.actions.ts'
 import {scheduleAppraisalCreation} from '../appraisal/forms.actions.ts'
 import type {AppraisalRoundState} from '../appraisal/tables.ts'
-import {countAppraisalsByStatus, ownAppraisals, listAppraisalsWithoutAssessor} from '../appraisal/tasks.store.ts'
+import {countAppraisalsByStatus, listAppraisalsWithoutAssessor, ownAppraisals} from '../appraisal/tasks.store.ts'
+import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {hasScreeningOpinion} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
-import {listApprovalRequestsWithAccess} from '../papers-open.store.ts'
 import {roundAnnouncementTemplate} from './announcement.paper.ts'
 import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
-import {getLateAnnouncementWarning, findAppraisalSourceWarning} from './announcement-warnings.ts'
+import {findAppraisalSourceWarning, getLateAnnouncementWarning} from './announcement-warnings.ts'
 import {competencyPositionTypes} from './competencies.ts'
-import {requireRoundReleaseDate, correctReleaseDate, paperCorrectionPath} from './release-date.actions.ts'
+import {correctReleaseDate, paperCorrectionPath, requireRoundReleaseDate} from './release-date.actions.ts'
 import {
   announceRound,
   createAppraisalRounds,
@@ -44,22 +44,28 @@ import {
   roundWithdrawal,
   updateAppraisalRoundRules,
 } from './round.actions.ts'
-import {roundRulesFields, buildRoundRulesValues, buildRatingBandRows, validateRoundRules, roundPublicationFields} from './round.fields.ts'
+import {
+  buildRatingBandRows,
+  buildRoundRulesValues,
+  roundPublicationFields,
+  roundRulesFields,
+  validateRoundRules,
+} from './round.fields.ts'
 import {roundBadge, roundPage, roundsPage} from './round.page.ts'
 import {roundApproval} from './round.paper.ts'
 import {
   type AppraisalRoundRow,
-  roundsOfYear,
-  listEarlierUnfinishedRounds,
-  roundYears,
-  listAppraisableUnits,
   findVisibleAppraisalRound,
+  listAppraisableUnits,
+  listEarlierUnfinishedRounds,
+  roundsOfYear,
+  roundYears,
 } from './round.store.ts'
 import {
   appraisalsCrumb,
   appraisalsPath,
-  parseRatingBands,
   isCivilServantRound,
+  parseRatingBands,
   releaseDatePath,
   roundName,
   roundPath,
@@ -158,7 +164,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     },
     widgets: offerSigners(deps, 'appraisal-announced'),
     version: (round) => round.version,
-    questions: (round, {paperNumber, doneOn}) => listAnnouncementNumberConfirmations(deps.db, round, paperNumber, doneOn),
+    questions: (round, {paperNumber, doneOn}) =>
+      listAnnouncementNumberConfirmations(deps.db, round, paperNumber, doneOn),
     run: (tx, {id}, input, {version}) => recordRoundAnnouncementFromPaper(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',
   })
@@ -177,8 +184,17 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     redirect: () => appraisalsPath,
     flash: 'appraisalRound.said.removed',
   })
-  form('forms', {postTo: `${roundRoutePattern}/forms`, run: (tx, {id}) => scheduleAppraisalCreation(tx, id), redirect: (job) => job, flash: null})
-  form('tell', {postTo: `${roundRoutePattern}/results`, run: (tx, {id}) => releaseAppraisalResults(tx, id), flash: 'appraisalRound.said.told'})
+  form('forms', {
+    postTo: `${roundRoutePattern}/forms`,
+    run: (tx, {id}) => scheduleAppraisalCreation(tx, id),
+    redirect: (job) => job,
+    flash: null,
+  })
+  form('tell', {
+    postTo: `${roundRoutePattern}/results`,
+    run: (tx, {id}) => releaseAppraisalResults(tx, id),
+    flash: 'appraisalRound.said.told',
+  })
 }
 
 async function loadRoundIncludingDestroyed(ctx: Ctx, deps: Deps): Promise<AppraisalRoundRow> {
@@ -221,11 +237,19 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, destroyedOn} = round
   if (destroyedOn) {
     const above = [appraisalsCrumb(reader.t)]
-    return showDestroyedRecord(ctx, deps, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
+    return showDestroyedRecord(ctx, deps, {
+      subject: roundSubject,
+      id,
+      title: roundName(round, reader),
+      above,
+      destroyedOn,
+    })
   }
   const canEdit = mayEditRound(reader.ability, round)
   const without = canEdit ? await listAppraisalsWithoutAssessor(deps.db, reader.ability, round.id) : []
-  const approvalRequests = canEdit ? await listApprovalRequestsWithAccess(deps.db, reader.ability, roundSubject, round.id) : []
+  const approvalRequests = canEdit
+    ? await listApprovalRequestsWithAccess(deps.db, reader.ability, roundSubject, round.id)
+    : []
   const data = {
     round,
     isSourceChecked: await isSourceConfirmed(deps.db, 'appraisal.sourceChecked'),
@@ -250,7 +274,9 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await loadRequestedAppraisalRound(ctx, deps)
   const drafting = round.announcedOn === null
-  const warnings = drafting ? [await findAppraisalSourceWarning(deps.db, round), getLateAnnouncementWarning(round, deps.clock.today())] : []
+  const warnings = drafting
+    ? [await findAppraisalSourceWarning(deps.db, round), getLateAnnouncementWarning(round, deps.clock.today())]
+    : []
   const since = warnings.flatMap((warning) => (warning ? [signerNote(translatorFor(ctx), warning)] : []))
   await showIssuedDocument(ctx, deps, roundAnnouncementTemplate, round.id, {drafting, since})
 }

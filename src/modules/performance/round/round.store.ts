@@ -1,5 +1,5 @@
 import {type Ability, cachedRows, can, entity, type Reader, translator, visible} from '#core'
-import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
@@ -73,7 +73,11 @@ export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): 
  * Lists the rounds of earlier years that are not fully released, or that have an unreleased appraisal that the user may
  * read.
  */
-export function listEarlierUnfinishedRounds(db: Reader, ability: Ability, fiscalYear: number): Promise<AppraisalRoundRow[]> {
+export function listEarlierUnfinishedRounds(
+  db: Reader,
+  ability: Ability,
+  fiscalYear: number,
+): Promise<AppraisalRoundRow[]> {
   const unreleased = db
     .selectFrom('appraisal')
     .select('appraisal.roundId')
@@ -103,7 +107,11 @@ export async function roundYears(db: Reader, ability: Ability): Promise<number[]
   return rows.map(({fiscalYear}) => fiscalYear)
 }
 
-export const findVisibleAppraisalRound = (db: Reader, ability: Ability, id: string): Promise<AppraisalRoundRow | undefined> =>
+export const findVisibleAppraisalRound = (
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<AppraisalRoundRow | undefined> =>
   visibleRows(db, ability).where('appraisalRound.id', '=', id).executeTakeFirst()
 
 export const roundById = (db: Reader, id: string): Promise<AppraisalRoundRow | undefined> =>

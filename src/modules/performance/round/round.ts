@@ -1,10 +1,10 @@
 // A round of appraisals: the rules that are announced before it begins, and the last day of each step.
 
 import type {Translate} from '#core'
-import {shortIdCode, readJson} from '#lib'
-import type {AppraisalRoundTable, AppraisalRoundState} from '../appraisal/tables.ts'
+import {readJson, shortIdCode} from '#lib'
+import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
 import type {Competencies} from './competencies.ts'
-import {type RatingBand, type AppraisalScheme, getAppraisalScheme} from './scheme.ts'
+import {type AppraisalScheme, getAppraisalScheme, type RatingBand} from './scheme.ts'
 
 export const appraisalsPath = '/appraisal'
 export const roundsPath = `${appraisalsPath}/rounds`
@@ -36,8 +36,10 @@ export const roundTones = {
   destroyed: 'neutral',
 } as const satisfies Record<AppraisalRoundState, string>
 
-export const getRoundScheme = ({staffKind, startsOn}: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn'>): AppraisalScheme =>
-  getAppraisalScheme(staffKind, startsOn)
+export const getRoundScheme = ({
+  staffKind,
+  startsOn,
+}: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn'>): AppraisalScheme => getAppraisalScheme(staffKind, startsOn)
 
 type RoundNameParts = Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>
 

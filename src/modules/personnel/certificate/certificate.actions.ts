@@ -8,7 +8,12 @@ import {optionalText, problemAt} from '#web/fields'
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
-import {buildCertificateContent, buildCertificateFrame, certificateSigners, certificateTemplate} from './certificate.paper.ts'
+import {
+  buildCertificateContent,
+  buildCertificateFrame,
+  certificateSigners,
+  certificateTemplate,
+} from './certificate.paper.ts'
 import {certificates, findVisibleCertificate} from './certificate.store.ts'
 import type {CertificatePayload} from './certificate.ts'
 
@@ -45,7 +50,8 @@ export const certificateNumberingFields = {
 }
 
 type CertificateRequest = Input<typeof certificateRequestFields>
-type CertificateAnswer = VersionedInput<typeof certificateAnswerFields> & Partial<Input<typeof certificateNumberingFields>>
+type CertificateAnswer = VersionedInput<typeof certificateAnswerFields> &
+  Partial<Input<typeof certificateNumberingFields>>
 
 /** Validates that issuing a certificate names a signer, and that refusing it gives a reason. */
 export const validateCertificateAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [

@@ -52,10 +52,12 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
   }
 }
 
-
 /** Lists an official's newest certificates, or none if the user may not read them. */
-export const listVisibleCertificatesOfOfficial = async (db: Reader, ability: Ability, row: OfficialRow): Promise<CertificateRow[]> =>
-  can(ability, 'read', 'Certificate', row) ? listOfficialCertificates(db, row.id) : []
+export const listVisibleCertificatesOfOfficial = async (
+  db: Reader,
+  ability: Ability,
+  row: OfficialRow,
+): Promise<CertificateRow[]> => (can(ability, 'read', 'Certificate', row) ? listOfficialCertificates(db, row.id) : [])
 
 const maxPanelItems = 5
 

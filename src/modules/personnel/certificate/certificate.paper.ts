@@ -8,7 +8,7 @@ import {type Day, formatDay, fullName} from '#thai'
 import {loadOfficialDatedRows} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {servesElsewhere} from '../official/official-status.ts'
-import {listServiceBreaksFromFile, findOngoingServiceBreak} from '../official/tenure/index.ts'
+import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
 import {officialsByIds} from '../order/order.store.ts'
 import {documentBodyToParagraphs} from '../paragraphs.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
@@ -35,7 +35,8 @@ export async function buildCertificateContent(db: Reader, row: OfficialRow, requ
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
   const {status} = await loadOfficialDatedRows(db, row.id)
   const breaks = listServiceBreaksFromFile(row.enteredOn, status)
-  const movedOn = findOngoingServiceBreak(listServiceBreaksFromFile(row.enteredOn, status, servesElsewhere))?.from ?? null
+  const movedOn =
+    findOngoingServiceBreak(listServiceBreaksFromFile(row.enteredOn, status, servesElsewhere))?.from ?? null
   const terms = {purpose: request.purpose, withSalary: request.withSalary === 1}
   const {document, wording} = certificateBody(await provinceOfUnit(db, row.unitId), {row, unit, breaks, movedOn}, terms)
   return {text: documentBodyToParagraphs((await rewordedBody(db, wording, request.id)) ?? document), wording}
@@ -45,7 +46,12 @@ export async function buildCertificateContent(db: Reader, row: OfficialRow, requ
  * Builds a certificate's letterhead, date line and signature. The letterhead is the province's, or that of the unit
  * whose head signs. A draft's date is blank.
  */
-export async function buildCertificateFrame(db: Reader, row: OfficialRow, signer: DocumentSigner | undefined, on: Day | null) {
+export async function buildCertificateFrame(
+  db: Reader,
+  row: OfficialRow,
+  signer: DocumentSigner | undefined,
+  on: Day | null,
+) {
   const unit = await officeOfUnit(db, row.unitId)
   const signature = signer?.lines ?? []
   const office =

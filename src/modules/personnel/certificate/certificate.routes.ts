@@ -22,18 +22,23 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
-  certificateAnswerFields,
-  requestCertificate,
-  validateCertificateAnswer,
+  answerCertificateRequest,
   canRequestCertificate,
+  certificateAnswerFields,
   certificateNumberingFields,
   certificateRequestFields,
-  answerCertificateRequest,
+  requestCertificate,
+  validateCertificateAnswer,
   withdrawCertificate,
 } from './certificate.actions.ts'
 import {certificatesPage} from './certificate.page.ts'
-import {buildCertificateContent, certificateDocument, certificateSigners, certificateTemplate} from './certificate.paper.ts'
-import {type CertificateRow, listCertificatesByState, findVisibleCertificate} from './certificate.store.ts'
+import {
+  buildCertificateContent,
+  certificateDocument,
+  certificateSigners,
+  certificateTemplate,
+} from './certificate.paper.ts'
+import {type CertificateRow, findVisibleCertificate, listCertificatesByState} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
 
 const officialCertificatesPattern = '/personnel/officials/:id/certificates'
@@ -154,7 +159,9 @@ async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}:
     text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
     href: withQuery(certificatePrintPath(id), {signer: signer.id}),
   }))
-  await showIssuedDocument(ctx, deps, certificateTemplate(parseQueryParams(ctx).signer), id, {since: [...warnings, ...copies]})
+  await showIssuedDocument(ctx, deps, certificateTemplate(parseQueryParams(ctx).signer), id, {
+    since: [...warnings, ...copies],
+  })
 }
 
 async function loadRequestedOfficial(ctx: Ctx, deps: Deps) {

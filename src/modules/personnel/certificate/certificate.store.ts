@@ -28,7 +28,10 @@ export type CertificateRow = Awaited<ReturnType<typeof listOfficialCertificates>
 const maxCertificatesPerOfficial = 50
 
 const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
-  allCertificates(db).where('officialId', '=', officialId).orderBy('certificate.id', 'desc').limit(sql.lit(maxCertificatesPerOfficial)),
+  allCertificates(db)
+    .where('officialId', '=', officialId)
+    .orderBy('certificate.id', 'desc')
+    .limit(sql.lit(maxCertificatesPerOfficial)),
 )
 
 /** The newest certificates of one official. The caller must check that the reader may see them. */

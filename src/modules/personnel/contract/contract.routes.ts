@@ -1,20 +1,26 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
-import {pluckIds, notFound} from '#lib'
+import {notFound, pluckIds} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, splitRowsIntoBatches, listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes, type Sheet, splitRowsIntoBatches} from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
 import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
-import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../day-place.ts'
+import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
 import {loadContractEntries} from '../entry/entry.store.ts'
 import {officialExportEvent} from '../official/list/list.export.ts'
 import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
-import {orderPath, ordersPath, newOrderForOfficialPath} from '../order/order.ts'
+import {newOrderForOfficialPath, orderPath, ordersPath} from '../order/order.ts'
 import {unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {contractsSource} from './contract.source.ts'
-import {type ContractRow, listContractRows, countContracts, missingContractEndDate} from './contract.store.ts'
-import {contractsPath, contractTabs, contractFilterToParams, getContractRenewalCutoff, readContractFilter} from './contract.ts'
+import {type ContractRow, countContracts, listContractRows, missingContractEndDate} from './contract.store.ts'
+import {
+  contractFilterToParams,
+  contractsPath,
+  contractTabs,
+  getContractRenewalCutoff,
+  readContractFilter,
+} from './contract.ts'
 
 type ContractsPageData = Awaited<ReturnType<typeof readContracts>>
 
@@ -47,7 +53,9 @@ function contractsPage(read: ContractsPageData, ability: Ability, t: Translate) 
       : null,
     items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
     next:
-      later && last ? withQuery(contractsPath, [...fields, ['after', encodeDateCursor({...last, day: last.endsOn})]]) : null,
+      later && last
+        ? withQuery(contractsPath, [...fields, ['after', encodeDateCursor({...last, day: last.endsOn})]])
+        : null,
     total: counts[filter.tab],
     empty:
       rows.length > 0
@@ -99,7 +107,11 @@ async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const question = {...params, may: 'export' as const}
   async function* readBatches() {
     for (let after: DateCursor | null = null; ; ) {
-      const some: ContractRow[] = await listContractRows(db, ability, question, {tab: filter.tab, after, limit: batchSize})
+      const some: ContractRow[] = await listContractRows(db, ability, question, {
+        tab: filter.tab,
+        after,
+        limit: batchSize,
+      })
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.endsOn}
@@ -162,7 +174,9 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DateCursor | null) {
   const reading = {...params, may: 'read' as const}
   const source = contractsSource(db, ability, {question: reading, tab: filter.tab, directory}, translatorFor(ctx))
   const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
-  const found = list.rows ?? (await listContractRows(db, ability, reading, {tab: filter.tab, after, limit: officialListPageSize + 1}))
+  const found =
+    list.rows ??
+    (await listContractRows(db, ability, reading, {tab: filter.tab, after, limit: officialListPageSize + 1}))
   const rows = found.slice(0, officialListPageSize)
   const ids = pluckIds(rows)
   return {

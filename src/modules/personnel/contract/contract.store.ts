@@ -1,8 +1,8 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, cachedRows, type Reader, canOnMatchingRows, visible} from '#core'
+import {type Ability, cached, cachedRows, canOnMatchingRows, type Reader, visible} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import type {Day} from '#thai'
-import type {DateCursor} from '../day-place.ts'
+import type {DateCursor} from '../date-cursor.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {leftService} from '../official/official-status.ts'
 import {contractStaffCategory} from '../order/renewal/renewal.ts'
@@ -53,7 +53,10 @@ const tabCondition = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
  * contract ever recorded.
  */
 const loadDueContractsByUnit = cached(async (db: Reader, until: Day) => {
-  const rows = await selectEmployees(db).select(['official.id', 'official.unitId']).where(tabCondition('due', until)).execute()
+  const rows = await selectEmployees(db)
+    .select(['official.id', 'official.unitId'])
+    .where(tabCondition('due', until))
+    .execute()
   return [...Map.groupBy(rows, ({unitId}) => unitId)].map(([unitId, due]) => ({unitId, ids: new Set(pluckIds(due))}))
 })
 
@@ -77,7 +80,11 @@ export async function countContracts(
     sql<number>`coalesce(sum(case when ${tabCondition(tab, query.until)} then 1 else 0 end), 0)`
   const [found] = await cachedRows(
     db,
-    selectVisibleEmployees(db, ability, query).select([count('due').as('due'), count('later').as('later'), count('none').as('none')]),
+    selectVisibleEmployees(db, ability, query).select([
+      count('due').as('due'),
+      count('later').as('later'),
+      count('none').as('none'),
+    ]),
   )
   return {due: Number(found?.due), later: Number(found?.later), none: Number(found?.none)}
 }

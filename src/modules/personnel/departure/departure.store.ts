@@ -3,8 +3,16 @@ import {cachedQuery, inBatches, type Reader} from '#core'
 import {invalidField} from '#lib'
 import {addDays, bangkokDay, type Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {secondmentReturnDate, datedKindsByAction, type OrderAction, statusAfterOrderAction} from '../order/order.ts'
-import {hasLeftPermanently, isOutOfServiceOn, findLastDayInUnit, listMoveDates, type MoveFilter, type TimelinePosting, type ServiceTimeline} from './departure.ts'
+import {datedKindsByAction, type OrderAction, secondmentReturnDate, statusAfterOrderAction} from '../order/order.ts'
+import {
+  findLastDayInUnit,
+  hasLeftPermanently,
+  isOutOfServiceOn,
+  listMoveDates,
+  type MoveFilter,
+  type ServiceTimeline,
+  type TimelinePosting,
+} from './departure.ts'
 
 /**
  * Builds the query for the entries of issued orders that have not yet taken effect. It omits secret orders, which count
@@ -103,7 +111,8 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
   for (const row of all) {
     const action = row.status as OrderAction
     if (row.kind === kind) rows.push(row)
-    if (row.kind !== 'order' || !datedKindsByAction[action].includes(kind) || (kind === 'posting' && !row.unitId)) continue
+    if (row.kind !== 'order' || !datedKindsByAction[action].includes(kind) || (kind === 'posting' && !row.unitId))
+      continue
     const before = rows.at(-1)
     const day = secondmentReturnDate({...row, action})
     rows.push({...row, status: statusAfterOrderAction[action] ?? null}, ...(before && day ? [{...before, day}] : []))
@@ -142,7 +151,9 @@ export const loadServiceTimeline = async (db: Reader, id: string | null, certain
 export async function findDepartedOfficialIds(db: Reader, ids: readonly string[], day: Day, moved?: MoveFilter) {
   const of = await loadServiceTimelines(db, ids, 'recorded')
   return new Set(
-    ids.filter((id) => isOutOfServiceOn(of(id), day) || (moved && listMoveDates(of(id), moved).some((on) => on <= day))),
+    ids.filter(
+      (id) => isOutOfServiceOn(of(id), day) || (moved && listMoveDates(of(id), moved).some((on) => on <= day)),
+    ),
   )
 }
 

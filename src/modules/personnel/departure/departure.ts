@@ -15,7 +15,11 @@ export type TimelinePosting = Change & Record<'unitId' | 'parentId' | 'grandpare
  * An official's postings and statuses, each sorted earliest first with at most one row per date, and their retirement
  * date.
  */
-export type ServiceTimeline = {postings: TimelinePosting[]; statuses: (Change & {status: string | null})[]; retiresOn: Day | null}
+export type ServiceTimeline = {
+  postings: TimelinePosting[]
+  statuses: (Change & {status: string | null})[]
+  retiresOn: Day | null
+}
 
 /**
  * An official's departure. `day` is the first day away and `until` the date of return. `isFinal` is true if the
@@ -82,7 +86,8 @@ export function listOfficialDepartures(timeline: ServiceTimeline): Departure[] {
 const findExitOnDate = (timeline: ServiceTimeline, on: Day) =>
   listServiceExits(timeline).find(({day, until, isUndated}) => (isUndated || day <= on) && !(until && until <= on))
 
-export const isOutOfServiceOn = (timeline: ServiceTimeline, on: Day): boolean => findExitOnDate(timeline, on) !== undefined
+export const isOutOfServiceOn = (timeline: ServiceTimeline, on: Day): boolean =>
+  findExitOnDate(timeline, on) !== undefined
 
 export const hasLeftPermanently = (timeline: ServiceTimeline, on: Day): boolean =>
   isOutOfServiceOn(timeline, on) && !findExitOnDate(timeline, on)?.until
@@ -92,7 +97,9 @@ export const hasLeftPermanently = (timeline: ServiceTimeline, on: Day): boolean 
  * was assigned before arriving.
  */
 export function findDepartureDate(timeline: ServiceTimeline, moveFilter: MoveFilter): Day | null {
-  const exit = listServiceExits(timeline).find(({day, until, isUndated}) => !until || (!isUndated && day >= moveFilter.since))
+  const exit = listServiceExits(timeline).find(
+    ({day, until, isUndated}) => !until || (!isUndated && day >= moveFilter.since),
+  )
   return earliest(exit?.day, ...listMoveDates(timeline, moveFilter))
 }
 
@@ -127,5 +134,7 @@ export function findOffDutyStartDate(timeline: ServiceTimeline): Day | null {
 export function findReachedRetirementDate(expected: ServiceTimeline, today: Day): Day | null {
   const {retiresOn} = expected
   if (!retiresOn || retiresOn > today) return null
-  return listServiceExits(expected).some(({day, until}) => day > retiresOn || (until && until >= retiresOn)) ? null : retiresOn
+  return listServiceExits(expected).some(({day, until}) => day > retiresOn || (until && until >= retiresOn))
+    ? null
+    : retiresOn
 }

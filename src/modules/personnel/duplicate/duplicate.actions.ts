@@ -2,24 +2,29 @@
 // is left unchanged.
 import {isRowReferencedError, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, newId, notFound, Refusal} from '#lib'
-import {invalidateAllAbilities, buildOfficialLinkAlert} from '#services/accounts'
+import {buildOfficialLinkAlert, invalidateAllAbilities} from '#services/accounts'
 import {removeFile} from '#services/files'
 import {type Day, fullName} from '#thai'
 import {loadNameChangeEntries} from '../entry/entry.store.ts'
-import {buildFormerNamesSearchText} from '../entry/name-borne.ts'
-import {isConflictingLeave, firstHalfDayIndex, lastHalfDayIndex} from '../leave/days.ts'
+import {buildFormerNamesSearchText} from '../entry/name-history.ts'
+import {firstHalfDayIndex, isConflictingLeave, lastHalfDayIndex} from '../leave/days.ts'
 import {leaves, leaveTotals} from '../leave/leave.store.ts'
 import {findFiscalHalfYear} from '../leave/leave.ts'
 import {loadLeavePeople} from '../leave/person.store.ts'
 import type {LeaveTable} from '../leave/tables.ts'
 import {buildCurrentOfficialRow} from '../official/forthcoming/index.ts'
-import {buildOfficialEvent, assertCanCorrectOfficial} from '../official/official.actions.ts'
-import {datedKinds, diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from '../official/official-correction.ts'
+import {assertCanCorrectOfficial, buildOfficialEvent} from '../official/official.actions.ts'
+import {
+  datedKinds,
+  diffOfficialFields,
+  loggedOfficialFields,
+  toLoggedOfficialValue,
+} from '../official/official-correction.ts'
 import {
   type DatedKind,
   type DatedRows,
-  loadOfficialDatedRows,
   insertDatedRow,
+  loadOfficialDatedRows,
   lockVisibleOfficial,
   supersedeDatedRows,
   updateOfficial,
@@ -30,18 +35,17 @@ import {alertOverseers} from '../official/overseer.actions.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
 import {
-  findOfficialAccountId,
   deleteDroppedRows,
   deleteOfficialWithFile,
-  listOfficialDocumentIds,
-  moveOfficialReferences,
   type FileClosureObstacles,
   findMergerObstacles,
-  findVoidingObstacles,
+  findOfficialAccountId,
   findRowIdsWrittenByOrders,
+  findVoidingObstacles,
+  listOfficialDocumentIds,
+  moveOfficialReferences,
 } from './duplicate.store.ts'
-import {formerFiles, canMergeOrVoidFile} from './former-file.ts'
-
+import {canMergeOrVoidFile, formerFiles} from './former-file.ts'
 
 export type MergeableFile = {row: OfficialRow; rows: DatedRows}
 type DatedRow = DatedRows[DatedKind][number]
@@ -95,7 +99,11 @@ export function calculateMergedFile(
     // the very date of the return.
     return pickOneRowPerDate([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
-  const next = buildCurrentOfficialRow(mergeUndatedFields(kept.row, present.row, second.row, backOn), rows as DatedRows, times)
+  const next = buildCurrentOfficialRow(
+    mergeUndatedFields(kept.row, present.row, second.row, backOn),
+    rows as DatedRows,
+    times,
+  )
   const conflicts: MergedFile['conflicts'] = []
   if (!returned && (kept.row.status === leftService) !== (other.row.status === leftService)) conflicts.push('status')
   if (!returned && kept.row.personnelType !== other.row.personnelType) conflicts.push('personnelType')
@@ -124,7 +132,12 @@ const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as
  * Merges the undated fields of two files. Identity comes from the `kept` file and service details from the `present`
  * file, with empty values filled from `second`.
  */
-function mergeUndatedFields(kept: OfficialRow, present: OfficialRow, second: OfficialRow, backOn: Day | null): OfficialRow {
+function mergeUndatedFields(
+  kept: OfficialRow,
+  present: OfficialRow,
+  second: OfficialRow,
+  backOn: Day | null,
+): OfficialRow {
   const filling = [...contact.map((field) => [field] as const), ...(backOn ? [] : [probation, absence])]
   const filled = filling.flatMap((fields) => (present[fields[0]] === null ? fields : []))
   const {id, nationalIdSealed, nationalIdIndex, title, firstName, surname, birthDate, createdAt, version} = kept
@@ -150,11 +163,16 @@ const leaveTotalColumns = [
   'vacationLeftHalves',
 ] as const
 
-const findMatchingPairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: Row, other: Row) => boolean) =>
-  kept.flatMap((one) => others.filter((other) => match(one, other)).map((other) => [one, other] as const))
+const findMatchingPairs = <Row>(
+  kept: readonly Row[],
+  others: readonly Row[],
+  match: (one: Row, other: Row) => boolean,
+) => kept.flatMap((one) => others.filter((other) => match(one, other)).map((other) => [one, other] as const))
 
 const isSameLeave = (one: LeaveTable, other: LeaveTable) =>
-  one.kind === other.kind && firstHalfDayIndex(one) === firstHalfDayIndex(other) && lastHalfDayIndex(one) === lastHalfDayIndex(other)
+  one.kind === other.kind &&
+  firstHalfDayIndex(one) === firstHalfDayIndex(other) &&
+  lastHalfDayIndex(one) === lastHalfDayIndex(other)
 
 /**
  * Plans the merger of two files' leave, so that no day counts twice and no figure is lost. A discrepancy blocks the
@@ -168,14 +186,16 @@ async function planLeave(db: Reader, keptId: string, otherId: string) {
   const halves = findMatchingPairs(kept.totals, ending.totals, (one, other) => one.halfYearFrom === other.halfYearFrom)
   const problems: Message[] = []
   for (const [one, other] of forms)
-    if (!isSameLeave(one, other)) problems.push({key: 'duplicate.refused.leave', values: {from: one.fromDay, to: one.toDay}})
+    if (!isSameLeave(one, other))
+      problems.push({key: 'duplicate.refused.leave', values: {from: one.fromDay, to: one.toDay}})
   for (const [one, other] of halves)
     if (leaveTotalColumns.some((name) => one[name] !== null && other[name] !== null && one[name] !== other[name]))
       problems.push({key: 'duplicate.refused.leaveTotal', values: findFiscalHalfYear(one.halfYearFrom)})
   return {forms, halves, problems, unitId: kept.unitId}
 }
 
-const rankLeaveProgress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved') + Number(cancelFrom !== null)
+const rankLeaveProgress = ({state, cancelFrom}: LeaveTable) =>
+  Number(state === 'approved') + Number(cancelFrom !== null)
 
 /**
  * Merges two files' leave records and totals. Of a duplicated leave request, the copy that progressed further is kept,
@@ -214,7 +234,8 @@ export function requireMergeableFile(caller: Pick<Tx, 'actor' | 'ability'>, row:
   return row
 }
 
-const lockMergeableFile = async (tx: Tx, id: string) => requireMergeableFile(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
+const lockMergeableFile = async (tx: Tx, id: string) =>
+  requireMergeableFile(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
 
 const describeObstacles = ({refused}: FileClosureObstacles): Message[] =>
   refused.map(({group, why}) => ({key: `duplicate.refused.${why}`, values: {group}}))
@@ -223,9 +244,19 @@ const describeObstacles = ({refused}: FileClosureObstacles): Message[] =>
  * Calculates the result of merging two personnel files, and lists everything that prevents it. The plan does not depend
  * on any secret records.
  */
-export async function planFileMerger(db: Reader, kept: OfficialRow, other: OfficialRow, times: Pick<Tx, 'today' | 'now'>) {
+export async function planFileMerger(
+  db: Reader,
+  kept: OfficialRow,
+  other: OfficialRow,
+  times: Pick<Tx, 'today' | 'now'>,
+) {
   const fileOf = async (row: OfficialRow) => ({row, rows: await loadOfficialDatedRows(db, row.id)})
-  const joined = calculateMergedFile(await fileOf(kept), await fileOf(other), await findRowIdsWrittenByOrders(db, [kept.id, other.id]), times)
+  const joined = calculateMergedFile(
+    await fileOf(kept),
+    await fileOf(other),
+    await findRowIdsWrittenByOrders(db, [kept.id, other.id]),
+    times,
+  )
   const obstacles = await findMergerObstacles(db, kept.id, other.id)
   // Require the same name or birth date, because a merger cannot be undone and must not combine two different people by
   // accident.
@@ -251,7 +282,12 @@ export const combineFileVersions = (kept: OfficialRow, other: OfficialRow): numb
  * Merges the personnel file `otherId` into `keptId`.
  * @throws Refusal not-found or forbidden; conflict if a file has changed or something prevents the merger.
  */
-export async function mergePersonnelFiles(tx: Tx, keptId: string, otherId: string, {reason, version}: ConfirmationInput): Promise<void> {
+export async function mergePersonnelFiles(
+  tx: Tx,
+  keptId: string,
+  otherId: string,
+  {reason, version}: ConfirmationInput,
+): Promise<void> {
   if (keptId === otherId) throw notFound()
   const kept = await lockMergeableFile(tx, keptId)
   const other = await lockMergeableFile(tx, otherId)
@@ -266,8 +302,17 @@ export async function mergePersonnelFiles(tx: Tx, keptId: string, otherId: strin
     await supersedeDatedRows(tx.db, kind, ids, tx.now)
     for (const row of plan.added[kind]) await insertDatedRow(tx.db, kind, {...row, officialId: keptId}, [])
   }
-  const formerNames = buildFormerNamesSearchText((await loadNameChangeEntries(tx.db, [keptId])).get(keptId) ?? [], tx.today, kept)
-  const next = {...plan.next, ...deriveOfficialColumns(plan.next, formerNames), formerNames, retiresOn: plan.next.retiresOn}
+  const formerNames = buildFormerNamesSearchText(
+    (await loadNameChangeEntries(tx.db, [keptId])).get(keptId) ?? [],
+    tx.today,
+    kept,
+  )
+  const next = {
+    ...plan.next,
+    ...deriveOfficialColumns(plan.next, formerNames),
+    formerNames,
+    retiresOn: plan.next.retiresOn,
+  }
   await updateOfficial(tx.db, kept, next)
   const {before, after} = diffOfficialFields(kept, next)
   tx.record({...buildOfficialEvent('merged', next), before, after: {formerFileId: otherId, ...after}, reason})
@@ -295,7 +340,11 @@ export async function voidPersonnelFile(tx: Tx, id: string, {reason, version}: C
   await recordFileClosure(tx, row, null, plan.dropped, reason)
 }
 
-async function checkPlanAndDropRows(tx: Tx, {problems, dropped}: Awaited<ReturnType<typeof planFileVoiding>>, reason: string) {
+async function checkPlanAndDropRows(
+  tx: Tx,
+  {problems, dropped}: Awaited<ReturnType<typeof planFileVoiding>>,
+  reason: string,
+) {
   if (problems[0]) throw new Refusal('conflict', problems[0])
   await deleteDroppedRows(tx.db, dropped).catch((error) => {
     throw isRowReferencedError(error) ? conflict('duplicate.refused.inUse') : error
@@ -305,7 +354,13 @@ async function checkPlanAndDropRows(tx: Tx, {problems, dropped}: Awaited<ReturnT
       orderLines.tell(tx, row, 'line-removed', {before: orderLines.fieldsOf(row), reason})
 }
 
-async function recordFileClosure(tx: Tx, row: OfficialRow, intoId: string | null, dropped: FileClosureObstacles['dropped'], reason: string) {
+async function recordFileClosure(
+  tx: Tx,
+  row: OfficialRow,
+  intoId: string | null,
+  dropped: FileClosureObstacles['dropped'],
+  reason: string,
+) {
   const values = Object.fromEntries(loggedOfficialFields.map((field) => [field, toLoggedOfficialValue(field, row)]))
   tx.record({...buildOfficialEvent('closed', row), before: {...values, nationalId: row.nationalIdSealed}, reason})
   const former = {officialId: intoId, unitId: row.unitId, name: fullName(row), reason}

@@ -9,24 +9,36 @@ import {listOfficialEntries} from '../entry/entry.store.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {toOfficialFormValues} from '../official/change/index.ts'
 import {describeDatedRow, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
-import {officialPath, officialsPath, formatPositionName} from '../official/official.ts'
+import {formatPositionName, officialPath, officialsPath} from '../official/official.ts'
 import {datedKinds} from '../official/official-correction.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {mergePersonnelFiles, planFileMerger, planFileVoiding, requireMergeableFile, combineFileVersions, voidPersonnelFile} from './duplicate.actions.ts'
-import {findOfficialAccountId, listNamesakeGroups, listOfficialDocumentIds, findSimilarFiles, type FileClosureObstacles} from './duplicate.store.ts'
 import {
+  combineFileVersions,
+  mergePersonnelFiles,
+  planFileMerger,
+  planFileVoiding,
+  requireMergeableFile,
+  voidPersonnelFile,
+} from './duplicate.actions.ts'
+import {
+  type FileClosureObstacles,
+  findOfficialAccountId,
+  findSimilarFiles,
+  listNamesakeGroups,
+  listOfficialDocumentIds,
+} from './duplicate.store.ts'
+import {
+  canMergeOrVoidFile,
   duplicatesPath,
   type FormerFileTable,
   formerFilePath,
   formerFiles,
-  canMergeOrVoidFile,
   mergerPath,
   voidingPath,
 } from './former-file.ts'
-
 
 type Reader = {caller: Caller; lang: Lang}
 
@@ -47,7 +59,12 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
   const groups = of ? [[of, ...(await findSimilarFiles(db, ability, of))]] : await listNamesakeGroups(db, ability)
   const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
-    about: [formatDay(row.birthDate, lang, 'short'), formatPositionName(row), directory.get(row.unitId)?.label, resolveOfficialStatus(row)]
+    about: [
+      formatDay(row.birthDate, lang, 'short'),
+      formatPositionName(row),
+      directory.get(row.unitId)?.label,
+      resolveOfficialStatus(row),
+    ]
       .filter(Boolean)
       .join(' · '),
   })
@@ -57,7 +74,9 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
       ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: summaryOf(kept), other: summaryOf(row)}))
       : []
   })
-  const former = of ? [] : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(maxFormerFiles).execute()
+  const former = of
+    ? []
+    : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(maxFormerFiles).execute()
   const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')
   const part = of ? 'of' : 'all'
   return {
@@ -214,7 +233,12 @@ async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFil
       fact(t('duplicate.former.by'), row.recordedByName),
       fact(t('duplicate.former.reason'), row.reason),
     ],
-    events: await loadRemovedRecordTimeline(deps, caller, {subject: 'Official', id: row.id, readAs: 'FormerFile'}, lang),
+    events: await loadRemovedRecordTimeline(
+      deps,
+      caller,
+      {subject: 'Official', id: row.id, readAs: 'FormerFile'},
+      lang,
+    ),
   }
 }
 

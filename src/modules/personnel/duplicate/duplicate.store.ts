@@ -17,7 +17,10 @@ export const buildNamesakeKey = ({firstName, surname, birthDate}: NameAndBirthDa
  * Finds all files with the same name and birth date as any of these people, grouped by `buildNamesakeKey`. It applies
  * no permission filter.
  */
-export async function findNamesakeFiles(db: Reader, people: readonly NameAndBirthDate[]): Promise<Map<string, OfficialRow[]>> {
+export async function findNamesakeFiles(
+  db: Reader,
+  people: readonly NameAndBirthDate[],
+): Promise<Map<string, OfficialRow[]>> {
   if (people.length === 0) return new Map()
   const rows = await db
     .selectFrom('official')
@@ -89,7 +92,6 @@ export const listFilesMergedInto = (db: Reader, officialIds: string[]) =>
 
 export const formerFileById = (db: Reader, id: string) => rowById(db, 'formerFile', id)
 
-
 type Row = Record<string, unknown>
 
 /**
@@ -101,7 +103,11 @@ export type FileClosureObstacles = {
   dropped: {reference: OfficialReference; row: Row}[]
 }
 
-const findReferencingRows = (db: Reader, {table, column = ''}: {table: TableName; column?: string}, id: unknown): Promise<Row[]> =>
+const findReferencingRows = (
+  db: Reader,
+  {table, column = ''}: {table: TableName; column?: string},
+  id: unknown,
+): Promise<Row[]> =>
   anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()

@@ -5,7 +5,7 @@ import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {formerFileById} from './duplicate.store.ts'
-import {duplicatesPath, formerFilePath, formerFiles, canMergeOrVoidFile, voidingPath} from './former-file.ts'
+import {canMergeOrVoidFile, duplicatesPath, formerFilePath, formerFiles, voidingPath} from './former-file.ts'
 import {returnToServicePath} from './namesake.ts'
 
 /** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */

@@ -3,13 +3,18 @@
 import {type Ability, can, canSome, type Deps, type Reader, type Translate, type Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {type OfficialFormBody, datedChangeSchema, type ParsedOfficialForm} from '../official/change/index.ts'
+import {datedChangeSchema, type OfficialFormBody, type ParsedOfficialForm} from '../official/change/index.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
 import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {leftService, resolveOfficialStatus} from '../official/official-status.ts'
-import {withConfirmationRequest, isBrowserSubmission, areUnusualValuesConfirmed, findUnusualOfficialValues} from '../official/unusual.ts'
+import {
+  areUnusualValuesConfirmed,
+  findUnusualOfficialValues,
+  isBrowserSubmission,
+  withConfirmationRequest,
+} from '../official/unusual.ts'
 import {newOrderForOfficialPath} from '../order/order.ts'
 import {findNamesakeFiles, type NameAndBirthDate} from './duplicate.store.ts'
 
@@ -48,7 +53,10 @@ export async function listOfficialFormConfirmations(
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: namesakeMessage(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
-  return withConfirmationRequest([...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)), ...namesake])
+  return withConfirmationRequest([
+    ...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)),
+    ...namesake,
+  ])
 }
 
 /**
@@ -77,7 +85,12 @@ export const returnToServicePath = (ability: Ability, row: OfficialRow, today: D
     : null
 
 /** Builds the notice above a rejected new-official form, listing existing files that may belong to the same person. */
-export async function buildExistingFilesNotice({db, keys, clock}: Deps, ability: Ability, input: EnteredIdentity, t: Translate) {
+export async function buildExistingFilesNotice(
+  {db, keys, clock}: Deps,
+  ability: Ability,
+  input: EnteredIdentity,
+  t: Translate,
+) {
   const indexes = input.nationalId ? [nationalIdIndex(keys, input.nationalId)] : []
   const [own] = (await loadOfficialsByIdIndex(db, indexes)).values()
   const rows = (own ? [own] : await namesakes(db, input)).filter((row) => can(ability, 'read', 'Official', row))

@@ -72,7 +72,11 @@ export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult
   }
 }
 
-const buildResultKey = ({officialId, validFrom, details}: Pick<PersonnelEntry, 'officialId' | 'validFrom' | 'details'>): string =>
+const buildResultKey = ({
+  officialId,
+  validFrom,
+  details,
+}: Pick<PersonnelEntry, 'officialId' | 'validFrom' | 'details'>): string =>
   `${officialId} ${validFrom} ${details.appraisalRound}`
 
 /**
@@ -93,5 +97,8 @@ declare module '#core' {
 }
 
 /** Returns the handlers that update an appraisal entry's source result, or undefined for any other type of entry. */
-export const findFiledResultHandlers = async ({modules}: Deps, entry: PersonnelEntry | undefined): Promise<FiledResultHandlers | undefined> =>
+export const findFiledResultHandlers = async (
+  {modules}: Deps,
+  entry: PersonnelEntry | undefined,
+): Promise<FiledResultHandlers | undefined> =>
   entry?.kind === kind ? modules.find((module) => module.filedResults)?.filedResults?.() : undefined

@@ -6,7 +6,7 @@ import {bangkokDay, type Day, fullName} from '#thai'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
 import {formatPositionName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
-import {type ServiceBreak, listServiceBreaks} from '../official/tenure/index.ts'
+import {listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
 import type {EntryDetails} from './entry.ts'
 
 export type Career = {
@@ -99,7 +99,9 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
       rows.filter(({validFrom, kind}) => !on || kind === 'decoration' || (validFrom ?? '') <= on),
       ({officialId}) => officialId,
     )
-  const officialsOnDate = new Map((on ? await applyPostingsOnDate(db, officials, on) : officials).map((row) => [row.id, row]))
+  const officialsOnDate = new Map(
+    (on ? await applyPostingsOnDate(db, officials, on) : officials).map((row) => [row.id, row]),
+  )
   const posted = byOfficial(postings)
   const paid = byOfficial(salaries)
   const noted = byOfficial(entries)
@@ -110,7 +112,10 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
         .filter((entry) => entry.kind === kind)
-        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(readJson<EntryDetails>(details)[field] ?? '')}))
+        .map(({validFrom, details}) => ({
+          on: validFrom ?? '',
+          name: String(readJson<EntryDetails>(details)[field] ?? ''),
+        }))
     const posts = posted.get(row.id) ?? []
     const other = posts.findIndex(
       (each) => each.positionType !== row.positionType || each.positionLevel !== row.positionLevel,

@@ -33,5 +33,6 @@ export function createDegreeMatcher(query: string): (degrees: string) => boolean
   // An abbreviation is matched only as a whole, because ศ.บ. is also a part of ศศ.บ.
   const isKnownAbbreviation = fields.some(({abbreviation}) => abbreviation.test(query))
   return (degrees) =>
-    fields.some((field) => mentionsFieldOfStudy(degrees, field)) || (!isKnownAbbreviation && degrees.toLowerCase().includes(key))
+    fields.some((field) => mentionsFieldOfStudy(degrees, field)) ||
+    (!isKnownAbbreviation && degrees.toLowerCase().includes(key))
 }

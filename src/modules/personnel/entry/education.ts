@@ -53,13 +53,17 @@ export function formatHighestEducation(freeText: string | null, degrees: readonl
   return typedRank <= getDegreeRank(highest) ? freeText : name
 }
 
-export const loadOfficialDegrees = (db: Reader, officialIds: string[]) => loadValidEntriesByOfficial(db, officialIds, 'education')
+export const loadOfficialDegrees = (db: Reader, officialIds: string[]) =>
+  loadValidEntriesByOfficial(db, officialIds, 'education')
 
 /**
  * Returns the officials with `education` replaced by its derived display value. These rows must not be written back to
  * the database.
  */
-export async function withEducation<Row extends OfficialWithEducation>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
+export async function withEducation<Row extends OfficialWithEducation>(
+  db: Reader,
+  rows: readonly Row[],
+): Promise<Row[]> {
   const degrees = await loadOfficialDegrees(db, pluckIds(rows))
   return rows.map((row) => {
     const own = degrees.get(row.id)
@@ -72,9 +76,15 @@ export async function withEducation<Row extends OfficialWithEducation>(db: Reade
  * equals the displayed value, or if a higher degree would hide it; in that case `problem` names the degree.
  */
 export function resolveEducationToStore(stored: string | null, submitted: string | null, degrees: readonly Degree[]) {
-  if (submitted === stored || submitted === formatHighestEducation(stored, degrees)) return {education: stored, problem: null}
+  if (submitted === stored || submitted === formatHighestEducation(stored, degrees))
+    return {education: stored, problem: null}
   const degree = formatHighestEducation(null, degrees)
-  if (submitted === null || degree === null || submitted === degree || formatHighestEducation(submitted, degrees) !== degree)
+  if (
+    submitted === null ||
+    degree === null ||
+    submitted === degree ||
+    formatHighestEducation(submitted, degrees) !== degree
+  )
     return {education: submitted, problem: null}
   return {education: stored, problem: {key: 'official.form.higherDegree', values: {degree}}}
 }
@@ -83,6 +93,10 @@ export function resolveEducationToStore(stored: string | null, submitted: string
  * Loads an official's degrees and decides which submitted education text to store. An unparsed field is undefined, and
  * counts as unchanged.
  */
-export async function resolveSubmittedEducation(db: Reader, {id, education}: OfficialWithEducation, submitted: string | null = education) {
+export async function resolveSubmittedEducation(
+  db: Reader,
+  {id, education}: OfficialWithEducation,
+  submitted: string | null = education,
+) {
   return resolveEducationToStore(education, submitted, (await loadOfficialDegrees(db, [id])).get(id) ?? [])
 }

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import {removeEntry} from './entry.actions.ts'
-import {loadValidEntriesByOfficial, insertEntryVersions, supersedeEntry} from './entry.store.ts'
+import {insertEntryVersions, loadValidEntriesByOfficial, supersedeEntry} from './entry.store.ts'
 import type {PersonnelEntry} from './entry.ts'
 import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import type {EntryInput} from './entry-input.ts'
@@ -53,7 +53,12 @@ type GrantedDecoration = {official: {id: string; unitId: string}; decoration: st
  * Adds the decorations announced in one gazette to the officials' personnel files.
  * @throws Refusal forbidden.
  */
-export const recordDecorations = (tx: Tx, granted: readonly GrantedDecoration[], on: Day, gazette: string): Promise<void> =>
+export const recordDecorations = (
+  tx: Tx,
+  granted: readonly GrantedDecoration[],
+  on: Day,
+  gazette: string,
+): Promise<void> =>
   recordEntries(
     tx,
     granted.map(({official, decoration}) => ({
@@ -83,7 +88,6 @@ export async function removeDecoration(
     )
   if (entry) await removeEntry(tx, place, entry.entryId, {version: entry.version, reason})
 }
-
 
 type Training = {
   title: string

@@ -2,13 +2,17 @@
 import {langs, type Translate, translator} from '#core'
 import {createObjectCache, readJson} from '#lib'
 import {formatBaht, formatDay, fullName, type Lang} from '#thai'
-import type {EntryDetails, PersonnelEntry, EntryState} from './entry.ts'
+import type {EntryDetails, EntryState, PersonnelEntry} from './entry.ts'
 import {type EntryField, type EntryKind, findEntryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
 
 /** A value for people to read; null if there is none. */
-function formatEntryField({name, kind}: EntryField, value: PersonnelEntry['details'][string], {t}: Locale): string | null {
+function formatEntryField(
+  {name, kind}: EntryField,
+  value: PersonnelEntry['details'][string],
+  {t}: Locale,
+): string | null {
   if (value === null || value === undefined || value === '') return null
   if (kind === 'select') return t(`entry.value.${name}.${value}`)
   if (kind === 'money') return `${formatBaht(Number(value))} ${t('form.moneyUnit')}`
@@ -18,7 +22,12 @@ function formatEntryField({name, kind}: EntryField, value: PersonnelEntry['detai
 /** Fields whose value needs its label to be understood. */
 const labelledFields = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
 
-const formatFields = (kind: EntryKind, names: readonly string[], {details}: Pick<PersonnelEntry, 'details'>, locale: Locale) =>
+const formatFields = (
+  kind: EntryKind,
+  names: readonly string[],
+  {details}: Pick<PersonnelEntry, 'details'>,
+  locale: Locale,
+) =>
   names.flatMap((name) => {
     const field = kind.fields.find((each) => each.name === name)
     const text = field ? formatEntryField(field, details[name] ?? null, locale) : null
@@ -51,7 +60,11 @@ export function formatEntryTitle(kind: EntryKind, entry: Pick<PersonnelEntry, 'd
 }
 
 /** The further details of an entry, in one line; null if there are none. */
-export function formatEntryDetails(kind: EntryKind, entry: Pick<PersonnelEntry, 'details'>, locale: Locale): string | null {
+export function formatEntryDetails(
+  kind: EntryKind,
+  entry: Pick<PersonnelEntry, 'details'>,
+  locale: Locale,
+): string | null {
   const texts = formatFields(kind, kind.says.beside, entry, locale)
   if (kind.name === 'belonging' && entry.details.administration === null)
     texts.unshift(locale.t('entry.administrationUnknown'))
@@ -67,7 +80,10 @@ const formatFormerName = ({details}: Pick<PersonnelEntry, 'details'>): string =>
   })
 
 /** The days of an entry in words, such as `1 Jan` or `1 Jan to 5 Jan`; null if none is known. */
-export function formatEntryDates({validFrom, validTo}: Pick<PersonnelEntry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {
+export function formatEntryDates(
+  {validFrom, validTo}: Pick<PersonnelEntry, 'validFrom' | 'validTo'>,
+  {t, lang}: Locale,
+): string | null {
   const formatShortDay = (day: string) => formatDay(day, lang, 'short')
   if (validFrom !== null && validTo !== null)
     return validFrom === validTo

@@ -7,15 +7,14 @@ import type {Upload} from '#web'
 import {renameOfficial} from '../official/official.actions.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {listOfficialEntries, findCurrentEntry, insertEntry, supersedeEntry} from './entry.store.ts'
+import {findCurrentEntry, insertEntry, listOfficialEntries, supersedeEntry} from './entry.store.ts'
 import type {PersonnelEntry} from './entry.ts'
 import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import {attachEntryDocuments} from './entry-files.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
-import {assertOrderedFieldsUnchanged, assertManualEntryChangeAllowed} from './entry-ordered.ts'
-import {getNameBeforeChange, deriveNameAsOf, buildFormerNamesSearchText} from './name-borne.ts'
-
+import {assertManualEntryChangeAllowed, assertOrderedFieldsUnchanged} from './entry-ordered.ts'
+import {buildFormerNamesSearchText, deriveNameAsOf, getNameBeforeChange} from './name-history.ts'
 
 /**
  * Returns an alert if a family entry involves an oversight officer. Relatives are excluded from each other's cases, so
@@ -68,14 +67,22 @@ async function lockEditableOfficial(tx: Tx, {officialId, kind}: EntryTarget): Pr
  * Checks that the user may edit an official's entries of this type.
  * @throws Refusal forbidden, or not-found if the user may not even read them.
  */
-export function assertCanEditEntryKind({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
+export function assertCanEditEntryKind(
+  {ability, actor}: Pick<Tx, 'ability' | 'actor'>,
+  kind: EntryKind,
+  row: OfficialRow,
+) {
   if (canEditEntryKind(ability, kind, row)) return
   if (!canReadEntryKind(ability, kind, row)) throw notFound()
   throw row.id === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }
 
 /** Adds an entry. @returns its id @throws Refusal not-found, forbidden, invalid */
-export async function recordEntry(tx: Tx, place: EntryTarget, {input, uploads, keys}: EntrySubmission): Promise<string> {
+export async function recordEntry(
+  tx: Tx,
+  place: EntryTarget,
+  {input, uploads, keys}: EntrySubmission,
+): Promise<string> {
   const row = await lockEditableOfficial(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
@@ -93,7 +100,12 @@ export async function recordEntry(tx: Tx, place: EntryTarget, {input, uploads, k
 }
 
 /** Corrects an entry. The wrong row is kept as superseded. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function correctEntry(tx: Tx, place: EntryTarget, entryId: string, sent: EntrySubmission & Reasoned): Promise<void> {
+export async function correctEntry(
+  tx: Tx,
+  place: EntryTarget,
+  entryId: string,
+  sent: EntrySubmission & Reasoned,
+): Promise<void> {
   const row = await lockEditableOfficial(tx, place)
   const {kind} = place
   const isOrdered = await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
@@ -145,7 +157,12 @@ export async function endEntry(
  * Removes an entry that was never true. It is kept as superseded, with the reason.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function removeEntry(tx: Tx, place: EntryTarget, entryId: string, {version, reason}: Reasoned): Promise<void> {
+export async function removeEntry(
+  tx: Tx,
+  place: EntryTarget,
+  entryId: string,
+  {version, reason}: Reasoned,
+): Promise<void> {
   const row = await lockEditableOfficial(tx, place)
   await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
   const before = await requireCurrentEntry(tx, place, entryId, version)
@@ -160,7 +177,12 @@ export async function removeEntry(tx: Tx, place: EntryTarget, entryId: string, {
   await syncOfficialName(tx, row, place.kind, {was: before, is: null, reason})
 }
 
-async function requireCurrentEntry(tx: Tx, {officialId, kind}: EntryTarget, entryId: string, version: number): Promise<PersonnelEntry> {
+async function requireCurrentEntry(
+  tx: Tx,
+  {officialId, kind}: EntryTarget,
+  entryId: string,
+  version: number,
+): Promise<PersonnelEntry> {
   const entry = orNotFound(await findCurrentEntry(tx.db, officialId, kind.name, entryId))
   if (entry.version !== version) throw conflict('official.form.changedMeanwhile')
   return entry
@@ -191,7 +213,12 @@ const entryRow = (tx: Tx, {officialId, kind}: EntryTarget, input: EntryInput, re
  * Checks that an entry of an exclusive type, such as a contract, overlaps no other entry of that type.
  * @throws Refusal invalid on `validFrom`.
  */
-async function requireNoOverlap(tx: Tx, {officialId, kind}: EntryTarget, input: EntryInput, exceptEntryId: string | null) {
+async function requireNoOverlap(
+  tx: Tx,
+  {officialId, kind}: EntryTarget,
+  input: EntryInput,
+  exceptEntryId: string | null,
+) {
   if (!kind.exclusive) return
   const others = await listOfficialEntries(tx.db, officialId, [kind.name])
   const other = others.find(

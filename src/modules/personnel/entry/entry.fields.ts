@@ -34,7 +34,11 @@ export const entryDocumentField = field.files({
   multiple: false,
 })
 
-export const entryReasonField = field.textarea(2000, {label: 'official.field.reason', help: 'official.help.reason', rows: 2})
+export const entryReasonField = field.textarea(2000, {
+  label: 'official.field.reason',
+  help: 'official.help.reason',
+  rows: 2,
+})
 
 function detailField(kind: EntryKind, definition: EntryField): field.Field {
   const {name, optional, values = [], suggestions, help, max = 255} = definition

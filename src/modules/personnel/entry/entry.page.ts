@@ -4,10 +4,17 @@ import {type Day, formatBaht, formatDay, fullName} from '#thai'
 import {pageHead} from '#web'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {type PersonnelEntry, listEntriesAsOf, entriesPath, type RegisterMoment} from './entry.ts'
+import {entriesPath, listEntriesAsOf, type PersonnelEntry, type RegisterMoment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
-import {formatEntryDetails, formatEntryDates, describeEntry, type Locale, buildEntryStatusBadge, formatEntryTitle} from './entry-summary.ts'
+import {
+  buildEntryStatusBadge,
+  describeEntry,
+  formatEntryDates,
+  formatEntryDetails,
+  formatEntryTitle,
+  type Locale,
+} from './entry-summary.ts'
 
 export const buildPersonnelFileCrumbs = (row: OfficialRow, t: Translate) => [
   {label: t('official.many'), href: officialsPath},

@@ -1,7 +1,7 @@
 // The record types of personnel file entries. A user who may read an entry may also read its events.
 import {type Ability, can, canSome, type RecordKind, translator} from '#core'
 import {documentsField} from '../abilities.ts'
-import {loadEntryKindsById, findEntryOwner, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
+import {findEntryOwner, loadEntryKindsById, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
 
 const names: RecordKind['names'] = async (db, ids, lang) => {
   const t = translator(lang)
@@ -13,7 +13,11 @@ const names: RecordKind['names'] = async (db, ids, lang) => {
  * Returns true if an entry's attachments must be hidden from the user. Most need access to the whole file, because a
  * contract shows the pay, and a diploma or name change certificate shows the national ID and birth date.
  */
-export const shouldHideEntryDocuments = (ability: Ability, kind: string, official: {id: string; unitId: string}): boolean =>
+export const shouldHideEntryDocuments = (
+  ability: Ability,
+  kind: string,
+  official: {id: string; unitId: string},
+): boolean =>
   !['training', 'decoration', 'appraisal'].includes(kind) && !can(ability, 'read', 'Official', official, documentsField)
 
 const entry: RecordKind = {

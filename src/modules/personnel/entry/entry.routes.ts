@@ -2,33 +2,43 @@ import {type Deps, recordReadAccess, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {listFileViewsByRecord, toWithheldFileView} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, getPageReader, translatorFor} from '#web'
-import {type RequestedCorrection, adaptFormToCorrectionRequest} from '../asks.ts'
+import {type Ctx, field, formGroup, getPageReader, type Routes, translatorFor} from '#web'
 import {recordPersonnelFileView} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {readCorrectionAnswer, loadCorrectionRequestPrefill, copyCorrectionRequestEvidence} from '../owner/asks-answered.ts'
 import {acceptRequestAfterCorrection} from '../owner/owner.actions.ts'
+import {
+  copyCorrectionRequestEvidence,
+  loadCorrectionRequestPrefill,
+  readCorrectionAnswer,
+} from '../owner/request-answer.ts'
+import {adaptFormToCorrectionRequest, type RequestedCorrection} from '../requested-correction.ts'
 import {findFiledResultHandlers} from './appraisal-result.actions.ts'
 import {
-  correctEntry,
-  endEntry,
+  assertCanEditEntryKind,
   canEditEntryKind,
   canReadEntryKind,
-  recordFamilyViewed,
+  correctEntry,
+  endEntry,
   recordEntry,
+  recordFamilyViewed,
   removeEntry,
-  assertCanEditEntryKind,
 } from './entry.actions.ts'
-import {entryDocumentField, type EntryFormInput, entryFields, buildEntryKindFields, entryReasonField} from './entry.fields.ts'
-import {buildPersonnelFileCrumbs, entriesPage, buildEntryFormValues} from './entry.page.ts'
+import {
+  buildEntryKindFields,
+  type EntryFormInput,
+  entryDocumentField,
+  entryFields,
+  entryReasonField,
+} from './entry.fields.ts'
+import {buildEntryFormValues, buildPersonnelFileCrumbs, entriesPage} from './entry.page.ts'
 import {shouldHideEntryDocuments} from './entry.record.ts'
-import {listOfficialEntries, findCurrentEntry, findEntryIdsWrittenByOrders} from './entry.store.ts'
-import {type PersonnelEntry, entriesPath} from './entry.ts'
-import {validateFileEntry, toEntryInput} from './entry-input.ts'
+import {findCurrentEntry, findEntryIdsWrittenByOrders, listOfficialEntries} from './entry.store.ts'
+import {entriesPath, type PersonnelEntry} from './entry.ts'
+import {toEntryInput, validateFileEntry} from './entry-input.ts'
 import {type EntryKind, findEntryKind, getEntrySubject} from './entry-kind.ts'
-import {type EntryVerb, assertManualEntryChangeAllowed, listManualEntryActions} from './entry-ordered.ts'
+import {assertManualEntryChangeAllowed, type EntryVerb, listManualEntryActions} from './entry-ordered.ts'
 import {formatEntryDates, formatEntryTitle} from './entry-summary.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
@@ -108,14 +118,22 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       return {row, kind, asks, entry: await findCurrentEntry(deps.db, row.id, kind.name, String(ctx.params.entry))}
     },
     requireOpen: (record: WithEntry, ctx: Ctx) =>
-      assertManualEntryChangeAllowed(deps.db, ctx.state.caller.ability, {...record, entryId: requireEntry(record).entryId, verb}),
-    values: (record: WithEntry, ctx: Ctx) => buildEntryFormValues(record.kind, requireEntry(record), getPageReader(ctx, deps)),
+      assertManualEntryChangeAllowed(deps.db, ctx.state.caller.ability, {
+        ...record,
+        entryId: requireEntry(record).entryId,
+        verb,
+      }),
+    values: (record: WithEntry, ctx: Ctx) =>
+      buildEntryFormValues(record.kind, requireEntry(record), getPageReader(ctx, deps)),
     suggest: ({asks}: WithEntry) => asks?.values,
     version: (record: WithEntry) => requireEntry(record).version,
     page(record: WithEntry, t: Translate, ctx: Ctx) {
       const {row, kind, asks} = record
       const entry = requireEntry(record)
-      const what = [formatEntryTitle(kind, entry, getPageReader(ctx, deps)), formatEntryDates(entry, getPageReader(ctx, deps))]
+      const what = [
+        formatEntryTitle(kind, entry, getPageReader(ctx, deps)),
+        formatEntryDates(entry, getPageReader(ctx, deps)),
+      ]
         .filter(Boolean)
         .join(' · ')
       return adaptFormToCorrectionRequest(asks, {
@@ -196,7 +214,10 @@ async function loadEntriesPage(ctx: Ctx, deps: Deps) {
         own.map((file) => toWithheldFileView(file, t)),
       )
   const canEdit = canEditEntryKind(caller.ability, kind, row)
-  const ordered = {ids: await findEntryIdsWrittenByOrders(deps.db, ids), verbs: listManualEntryActions(caller.ability, kind, row)}
+  const ordered = {
+    ids: await findEntryIdsWrittenByOrders(deps.db, ids),
+    verbs: listManualEntryActions(caller.ability, kind, row),
+  }
   const listed = {row, kind, entries, files, keeps: canEdit, ordered, today: deps.clock.today()}
   return entriesPage(listed, getPageReader(ctx, deps))
 }

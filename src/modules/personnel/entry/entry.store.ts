@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import type {EntryDetails, PersonnelEntry} from './entry.ts'
-import {findEntryKind, entryKinds} from './entry-kind.ts'
+import {entryKinds, findEntryKind} from './entry-kind.ts'
 
 const parseEntryRow = (row: EntryTable): PersonnelEntry => ({...row, details: readJson<EntryDetails>(row.details)})
 
@@ -21,7 +21,9 @@ export async function listOfficialEntries(
 ): Promise<PersonnelEntry[]> {
   if (kinds.length === 0) return []
   const rows = await queryStartedEntries(db, {officialId, until})
-  const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && findEntryKind(kind)?.erased ? [entryId] : []))
+  const erased = rows.flatMap(({kind, removed, entryId}) =>
+    removed === 1 && findEntryKind(kind)?.erased ? [entryId] : [],
+  )
   return rows
     .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))
     .map(parseEntryRow)
@@ -41,10 +43,15 @@ const queryStartedEntries = cachedQuery((db: Reader, {officialId, until}: {offic
 )
 
 /** The valid contracts of each of these officials, in order of their days. */
-export const loadContractEntries = (db: Reader, officialIds: string[]) => loadValidEntriesByOfficial(db, officialIds, 'contract')
+export const loadContractEntries = (db: Reader, officialIds: string[]) =>
+  loadValidEntriesByOfficial(db, officialIds, 'contract')
 
 /** Loads the valid entries of one type for these officials, grouped by official ID and sorted by start date. */
-export async function loadValidEntriesByOfficial(db: Reader, officialIds: string[], kind: string): Promise<Map<string, PersonnelEntry[]>> {
+export async function loadValidEntriesByOfficial(
+  db: Reader,
+  officialIds: string[],
+  kind: string,
+): Promise<Map<string, PersonnelEntry[]>> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialEntry')

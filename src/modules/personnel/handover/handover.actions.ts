@@ -6,27 +6,27 @@ import {isSingleRecordRole} from '#services/accounts'
 import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {rowField} from '#web'
-import {selectPendingOrderLines, loadServiceTimeline} from '../departure/departure.store.ts'
+import {loadServiceTimeline, selectPendingOrderLines} from '../departure/departure.store.ts'
 import {isOutOfServiceOn} from '../departure/departure.ts'
 import {applyDueOfficialChanges} from '../official/forthcoming/index.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {applyOrder, OrderBlockedError} from '../order/effect/effect.actions.ts'
-import {type HandoverChoice, type HandoverInput, type HandBackInput, resolveHandoverChoices} from './handover.fields.ts'
+import {type HandBackInput, type HandoverChoice, type HandoverInput, resolveHandoverChoices} from './handover.fields.ts'
 import {
-  type Handover,
-  type HandoverView,
-  findResponsibilityHolder,
-  hashResponsibilityKey,
-  clampToTodayOrLater,
-  type HandoverUser,
-  listHandoverUsers,
-  type HandoverRow,
   buildHandoverView,
   calculateHandoverVersion,
+  clampToTodayOrLater,
   findAgreeingCaller,
+  findResponsibilityHolder,
+  type Handover,
+  type HandoverRow,
+  type HandoverUser,
+  type HandoverView,
+  hashResponsibilityKey,
+  listHandoverUsers,
 } from './handover.read.ts'
-import {successions, selectSuccessions} from './handover.store.ts'
-import {handoverPath, handoverNoticeDays, type Succession} from './handover.ts'
+import {selectSuccessions, successions} from './handover.store.ts'
+import {handoverNoticeDays, handoverPath, type Succession} from './handover.ts'
 
 const thai = translator('th')
 
@@ -34,7 +34,10 @@ const thai = translator('th')
  * Builds the audit event details of a succession. A secret responsibility gets a random subject id, so that the event
  * appears in no official's history.
  */
-export const buildSuccessionEvent = ({kinds, from}: Handover, {kind, secret}: Pick<Succession, 'kind' | 'secret'>): EventExtras =>
+export const buildSuccessionEvent = (
+  {kinds, from}: Handover,
+  {kind, secret}: Pick<Succession, 'kind' | 'secret'>,
+): EventExtras =>
   secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
 
 /**
@@ -60,14 +63,25 @@ export async function transferResponsibility(
   await row.kind.pass?.(tx, {id: row.item.id, from, to, day, reason}, deps)
 }
 
-export const listCurrentResponsibilityIds = async (tx: Tx, deps: Deps, from: ResponsibilityHolder, {kind}: Pick<HandoverRow, 'kind'>, day: Day) =>
-  new Set((await kind.of(tx.db, from, day, thai, deps)).map(({id}) => id))
+export const listCurrentResponsibilityIds = async (
+  tx: Tx,
+  deps: Deps,
+  from: ResponsibilityHolder,
+  {kind}: Pick<HandoverRow, 'kind'>,
+  day: Day,
+) => new Set((await kind.of(tx.db, from, day, thai, deps)).map(({id}) => id))
 
 /**
  * Transfers the chosen responsibilities. Continues after a refusal in order to collect all refusals; the caller must
  * then roll back.
  */
-async function transferAll(tx: Tx, deps: Deps, from: ResponsibilityHolder, choices: readonly HandoverChoice[], day: Day) {
+async function transferAll(
+  tx: Tx,
+  deps: Deps,
+  from: ResponsibilityHolder,
+  choices: readonly HandoverChoice[],
+  day: Day,
+) {
   const refused = new Map<HandoverChoice, Message>()
   const passed = new Set<HandoverChoice>()
   for (const [kind, own] of Map.groupBy(choices, ({row}) => row.kind)) {
@@ -101,7 +115,10 @@ async function runAndRollBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Pr
 async function applySuccessorMoves(tx: Tx, choices: readonly HandoverChoice[]): Promise<void> {
   for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
     await applyDueOfficialChanges(tx, id)
-    for (const {orderId} of await selectPendingOrderLines(tx.db).where('officialId', '=', id).orderBy('effectiveOn').execute())
+    for (const {orderId} of await selectPendingOrderLines(tx.db)
+      .where('officialId', '=', id)
+      .orderBy('effectiveOn')
+      .execute())
       await applyOrder(tx, orderId).catch((error) => {
         if (!(error instanceof OrderBlockedError)) throw error
       })
@@ -152,7 +169,10 @@ async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, 
   return {atOnce, refused}
 }
 
-function changesNothing({row: {entry, state, mayPass}, way, to, orderNumber}: HandoverChoice, hasNewDay: boolean): boolean {
+function changesNothing(
+  {row: {entry, state, mayPass}, way, to, orderNumber}: HandoverChoice,
+  hasNewDay: boolean,
+): boolean {
   if (way === 'leave') return !entry
   if (way === 'stay') return state === 'stays'
   if (hasNewDay || entry?.orderNumber !== orderNumber) return false
@@ -172,7 +192,13 @@ function snapshotLabel({item}: HandoverRow, people: readonly HandoverUser[]) {
  * recorded as proposals. `view` must have been loaded in Thai.
  * @throws Refusal `invalid` with the problems of all rows, or `conflict` if another user has changed the handover
  */
-export async function handOverResponsibilities(deps: Deps, caller: Caller, view: HandoverView, input: HandoverInput, version: number) {
+export async function handOverResponsibilities(
+  deps: Deps,
+  caller: Caller,
+  view: HandoverView,
+  input: HandoverInput,
+  version: number,
+) {
   const {handover} = view
   const {from, today, departure, departures} = handover
   // A handover is never backdated, because the successor is not responsible for what has already happened.
@@ -180,11 +206,15 @@ export async function handOverResponsibilities(deps: Deps, caller: Caller, view:
   const {choices: all, problems} = await resolveHandoverChoices(deps.db, view, input, day)
   const choices = all.filter((choice) => !changesNothing(choice, day !== view.day))
   const trial = await simulateHandover(deps, caller, handover, choices, day)
-  const people = [caller, ...(await listHandoverUsers(deps, from.officialId)).filter((each) => buildHandoverView(handover, each))]
+  const people = [
+    caller,
+    ...(await listHandoverUsers(deps, from.officialId)).filter((each) => buildHandoverView(handover, each)),
+  ]
   const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, handoverNoticeDays))
   await transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [from.officialId])
-    if (version !== calculateHandoverVersion(view.rows, await selectSuccessions(tx.db, from.officialId))) throw conflict('refusal.changed')
+    if (version !== calculateHandoverVersion(view.rows, await selectSuccessions(tx.db, from.officialId)))
+      throw conflict('refusal.changed')
     const {refused, passed} = await transferAll(tx, deps, from, trial.atOnce, day)
     const atRows = [...refused, ...trial.refused].map(([{row}, message]) => ({field: rowField('to', row.key), message}))
     if (problems.length + atRows.length > 0) throw invalid([...problems, ...atRows])
@@ -209,7 +239,8 @@ export async function handOverResponsibilities(deps: Deps, caller: Caller, view:
         problem: null,
         recordedBy: String(tx.actor.accountId),
       }
-      if (way === 'leave' && row.entry) await successions.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
+      if (way === 'leave' && row.entry)
+        await successions.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
       else await successions.put(tx, row.entry, next, next.state, buildSuccessionEvent(handover, next))
     }
     return handoverPath(from.officialId)
@@ -220,9 +251,17 @@ export async function handOverResponsibilities(deps: Deps, caller: Caller, view:
  * Whether the original holder has the responsibility again. Some items get a new id at every transfer, so labels are
  * compared too.
  */
-const isBackWithHolder = async (tx: Tx, deps: Deps, from: ResponsibilityHolder, kind: ResponsibilityKind, entry: Succession) =>
+const isBackWithHolder = async (
+  tx: Tx,
+  deps: Deps,
+  from: ResponsibilityHolder,
+  kind: ResponsibilityKind,
+  entry: Succession,
+) =>
   (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, continues}) =>
-    continues ? continues(entry.label ?? '') : hashResponsibilityKey(entry.kind, id) === entry.itemKey || label === entry.label,
+    continues
+      ? continues(entry.label ?? '')
+      : hashResponsibilityKey(entry.kind, id) === entry.itemKey || label === entry.label,
   )
 
 /**
@@ -230,7 +269,12 @@ const isBackWithHolder = async (tx: Tx, deps: Deps, from: ResponsibilityHolder, 
  * rescheduled.
  * @throws Refusal `invalid` with the problems of all rows, or `conflict`
  */
-export async function handBackResponsibilities(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: HandBackInput) {
+export async function handBackResponsibilities(
+  tx: Tx,
+  deps: Deps,
+  {handover, undone}: HandoverView,
+  {rows, orderNumber}: HandBackInput,
+) {
   const {from, departure} = handover
   const reason = `คืนงานให้ ${from.name}${orderNumber ? ` ตามคำสั่งที่ ${orderNumber}` : ''}`
   await lockOfficials(tx.db, [from.officialId])
@@ -244,10 +288,19 @@ export async function handBackResponsibilities(tx: Tx, deps: Deps, {handover, un
     const event = buildSuccessionEvent(handover, entry)
     if (outcome === 'keep')
       await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'upheld', event)
-    else if (isOutOfServiceOn(timeline, clampToTodayOrLater(tx.today, entry.fromDay))) refuse({key: 'succession.problem.gone'})
+    else if (isOutOfServiceOn(timeline, clampToTodayOrLater(tx.today, entry.fromDay)))
+      refuse({key: 'succession.problem.gone'})
     else {
-      const passing = {from, to: await findResponsibilityHolder(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
-      if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(explainTransferRefusal(error)))
+      const passing = {
+        from,
+        to: await findResponsibilityHolder(tx.db, entry.successorId ?? ''),
+        day: entry.fromDay,
+        reason,
+      }
+      if (item)
+        await kind.back
+          ?.pass(tx, {...passing, id: item.id}, deps)
+          .catch((error) => refuse(explainTransferRefusal(error)))
       else if (!(await isBackWithHolder(tx, deps, from, kind, entry)))
         refuse({key: 'succession.problem.notReturned', values: {name: from.name}})
       await successions.remove(tx, locked, 'returned', event)

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
-import {pluckIds, type Problem} from '#lib'
-import {type OfficialNameMatch, findOfficialsByName} from '#services/accounts'
+import {type Problem, pluckIds} from '#lib'
+import {findOfficialsByName, type OfficialNameMatch} from '#services/accounts'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
@@ -8,14 +8,19 @@ import {problemAt} from '#web/fields'
 import {loadServiceTimelines} from '../departure/departure.store.ts'
 import {isOutOfServiceOn} from '../departure/departure.ts'
 import {formatOrderNumber} from '../order/order.ts'
-import {type HandoverView, findResponsibilityHolder, canArrangeHandover} from './handover.read.ts'
+import {canArrangeHandover, findResponsibilityHolder, type HandoverView} from './handover.read.ts'
 import {findDepartureOrder} from './handover.store.ts'
 
 const handoverOptions = ['pass', 'end', 'stay', 'leave'] as const
 type HandoverOption = (typeof handoverOptions)[number]
 type VisibleRow = HandoverView['rows'][number]
 
-export type HandoverChoice = {row: VisibleRow; way: HandoverOption; to: ResponsibilityHolder | null; orderNumber: string | null}
+export type HandoverChoice = {
+  row: VisibleRow
+  way: HandoverOption
+  to: ResponsibilityHolder | null
+  orderNumber: string | null
+}
 
 /**
  * Lists the options that the user has for one responsibility, which may be none. Only a user who could agree to a
@@ -35,11 +40,15 @@ export function buildHandoverRowFields(view?: HandoverView) {
     keys: [...offered].flatMap(([key, own]) => (own.length > 0 ? key : [])),
     fieldsOf: (key) => ({
       // Optional, because a row added after the form was opened is not submitted. Such a row stays unchanged.
-      way: field.select<HandoverOption, {optional: true; blank: null; label: string}>(offered.get(key) ?? handoverOptions, 'succession.way', {
-        optional: true,
-        blank: null,
-        label: 'succession.field.way',
-      }),
+      way: field.select<HandoverOption, {optional: true; blank: null; label: string}>(
+        offered.get(key) ?? handoverOptions,
+        'succession.way',
+        {
+          optional: true,
+          blank: null,
+          label: 'succession.field.way',
+        },
+      ),
       to: field.text(240, {optional: true, label: 'succession.field.to'}),
     }),
   })
@@ -70,7 +79,11 @@ export type HandBackInput = Input<typeof handBackFields>
 
 const formatNameWithPosition = ({name, positionNumber}: OfficialNameMatch) => `${name} (${positionNumber ?? '-'})`
 
-const findSuccessorsByName = (db: Reader, {handover: {units, from}}: HandoverView, names: (string | null | undefined)[]) =>
+const findSuccessorsByName = (
+  db: Reader,
+  {handover: {units, from}}: HandoverView,
+  names: (string | null | undefined)[],
+) =>
   findOfficialsByName(db, units.get(from.unitId)?.provinceId ?? '', [...new Set(names.flatMap((name) => name ?? []))])
 
 /** Loads the values of the handover form as last submitted, so that submitting the form again confirms them. */
@@ -129,7 +142,8 @@ export async function resolveHandoverChoices(db: Reader, view: HandoverView, inp
     const serving = others.filter(({id}) => !isOutOfServiceOn(timelineOf(id), day))
     if (all.length === 0) return refuse(at, 'succession.problem.nobody', {name})
     if (others.length === 0) return refuse(at, 'succession.problem.himself')
-    if (serving.length > 1) return refuse(at, 'succession.problem.several', {which: serving.map(formatNameWithPosition).join(', ')})
+    if (serving.length > 1)
+      return refuse(at, 'succession.problem.several', {which: serving.map(formatNameWithPosition).join(', ')})
     return serving[0] ? findResponsibilityHolder(db, serving[0].id) : refuse(at, 'succession.problem.out')
   }
   const choices: HandoverChoice[] = []

@@ -5,29 +5,34 @@ import {conflict, type Message, newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {addDays, addMonths} from '#thai'
 import {listDepartureCandidateIds, loadServiceTimeline, loadServiceTimelines} from '../departure/departure.store.ts'
-import {listOfficialDepartures, isOutOfServiceOn} from '../departure/departure.ts'
+import {isOutOfServiceOn, listOfficialDepartures} from '../departure/departure.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
-import {buildSuccessionEvent, transferResponsibility, explainTransferRefusal, listCurrentResponsibilityIds} from './handover.actions.ts'
+import {
+  buildSuccessionEvent,
+  explainTransferRefusal,
+  listCurrentResponsibilityIds,
+  transferResponsibility,
+} from './handover.actions.ts'
 import {
   currentDeparture,
-  type Handover,
+  findAgreeingCaller,
   findResponsibilityHolder,
+  type Handover,
+  type HandoverRow,
   type HandoverUser,
   listHandoverUsers,
-  type HandoverRow,
-  readHandover,
   listTransfersToSettle,
-  findAgreeingCaller,
+  readHandover,
 } from './handover.read.ts'
 import {
+  replaceHandoverNotice,
   selectHandoverNotices,
   selectLabelledSuccessions,
-  replaceHandoverNotice,
-  successions,
-  selectSuccessions,
   selectOfficialsInHandover,
+  selectSuccessions,
+  successions,
 } from './handover.store.ts'
-import {handoverNoticeDays, type HandoverStep, type Succession} from './handover.ts'
+import {type HandoverStep, handoverNoticeDays, type Succession} from './handover.ts'
 
 /**
  * Runs `act` in a transaction with the official locked. Does nothing if the succession has changed since it was read.
@@ -39,7 +44,13 @@ const withUnchangedSuccession = (deps: Deps, caller: Caller, entry: Succession, 
     if (current.some(({id, version}) => id === entry.id && version === entry.version)) await act(tx)
   })
 
-const setSuccessionState = (tx: Tx, handover: Handover, entry: Succession, state: Succession['state'], problem?: Message) =>
+const setSuccessionState = (
+  tx: Tx,
+  handover: Handover,
+  entry: Succession,
+  state: Succession['state'],
+  problem?: Message,
+) =>
   successions.change(
     tx,
     entry,
@@ -55,7 +66,9 @@ const setSuccessionState = (tx: Tx, handover: Handover, entry: Succession, state
 async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Promise<void> {
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
     if (handover.hasLostCause(entry) && !handover.departure)
-      await withUnchangedSuccession(deps, system, entry, (tx) => successions.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)))
+      await withUnchangedSuccession(deps, system, entry, (tx) =>
+        successions.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)),
+      )
     else if (entry.fromDay <= handover.today && !handover.rows.some((row) => row.entry === entry))
       await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'gone'))
   }
@@ -69,8 +82,10 @@ async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry,
   try {
     if (!sender) throw conflict('succession.problem.powerless')
     await withUnchangedSuccession(deps, sender, entry, async (tx) => {
-      if (!(await listCurrentResponsibilityIds(tx, deps, from, row, today)).has(row.item.id)) return setSuccessionState(tx, handover, entry, 'gone')
-      if (isOutOfServiceOn(await loadServiceTimeline(tx.db, id, 'expected'), today)) throw conflict('succession.problem.out')
+      if (!(await listCurrentResponsibilityIds(tx, deps, from, row, today)).has(row.item.id))
+        return setSuccessionState(tx, handover, entry, 'gone')
+      if (isOutOfServiceOn(await loadServiceTimeline(tx.db, id, 'expected'), today))
+        throw conflict('succession.problem.out')
       await transferResponsibility(
         tx,
         deps,
@@ -82,7 +97,9 @@ async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry,
     })
   } catch (error) {
     const problem = explainTransferRefusal(error)
-    await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'failed', problem))
+    await withUnchangedSuccession(deps, system, entry, (tx) =>
+      setSuccessionState(tx, handover, entry, 'failed', problem),
+    )
   }
 }
 
@@ -98,14 +115,17 @@ function findNextStep(handover: Handover, person: HandoverUser): HandoverStep | 
   if (all.includes('failed')) return 'failed'
   if (own.includes('proposed')) return 'confirm'
   if (departure && all.includes('open')) return 'arrange'
-  if (listTransfersToSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret))) return 'undone'
+  if (listTransfersToSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret)))
+    return 'undone'
   return all.includes('proposed') ? 'waiting' : null
 }
 
 async function buildNotice(deps: Deps, handover: Handover) {
   const {from, rows, undone, departure} = handover
   const people = rows.length + undone.length > 0 ? await listHandoverUsers(deps, from.officialId) : []
-  const steps = people.map((person) => [person.actor.accountId, findNextStep(handover, person)]).filter(([, step]) => step)
+  const steps = people
+    .map((person) => [person.actor.accountId, findNextStep(handover, person)])
+    .filter(([, step]) => step)
   if (!departure && steps.length === 0) return null
   return {
     officialId: from.officialId,

@@ -3,7 +3,16 @@
 
 import {type Deps, type Translate, translator} from '#core'
 import {type Message, readJson} from '#lib'
-import {documentCell, type DocumentBlock, headingBlock, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition, textBlock} from '#services/approvals'
+import {
+  buildMemorandumModel,
+  type DocumentBlock,
+  documentCell,
+  formatOfficePosition,
+  headingBlock,
+  loadLetterhead,
+  loadOfficeNames,
+  textBlock,
+} from '#services/approvals'
 import {rewordedBody} from '#services/documents'
 import {readUnitStatus, type TransferObstacle} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
@@ -11,7 +20,7 @@ import {callout, type FormModel, rowField} from '#web'
 import {findUnitHeadOffice} from '../leave/approver.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
-import {type HandoverView, canArrangeHandover, type HandoverRow, canReadSuccessionLabel} from './handover.read.ts'
+import {canArrangeHandover, canReadSuccessionLabel, type HandoverRow, type HandoverView} from './handover.read.ts'
 import {findDepartureOrder} from './handover.store.ts'
 import {handoverPath, type Succession} from './handover.ts'
 import {handoverBody} from './handover.wording.ts'
@@ -62,7 +71,8 @@ function buildLines({handover, person, rows, done}: HandoverView, t: Translate) 
   return {open, over}
 }
 
-const hasOutdatedTransfers = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
+const hasOutdatedTransfers = ({seesWhole, handover}: HandoverView) =>
+  seesWhole && handover.undone.some(({entry}) => !entry.secret)
 
 /**
  * Prefixes each error in the form's summary with its responsibility, because the fields of all rows have the same
@@ -152,7 +162,9 @@ async function readLastPosting(deps: Deps, view: HandoverView) {
   const {from, today, departure} = view.handover
   const leftOn = departure?.day ?? view.done.at(-1)?.departsOn
   const lastDay = leftOn && leftOn <= today ? addDays(leftOn, -1) : today
-  const posting = (await loadDatedRowsInForce(deps.db, 'officialPosting', [from.officialId], lastDay)).get(from.officialId)
+  const posting = (await loadDatedRowsInForce(deps.db, 'officialPosting', [from.officialId], lastDay)).get(
+    from.officialId,
+  )
   const unitId = String(posting?.unitId ?? from.unitId)
   return {leftOn, posting, unitId}
 }
@@ -176,7 +188,8 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
   const office = units.get(units.get(unitId)?.officeId ?? '')
   const names = await loadOfficeNames(deps, deps.db, office?.id ?? unitId)
   const post = String(posting?.positionTitle ?? '')
-  const head = office && units.get(unitId)?.kind !== 'audit-unit' ? formatOfficePosition(findUnitHeadOffice(office), names) : null
+  const head =
+    office && units.get(unitId)?.kind !== 'audit-unit' ? formatOfficePosition(findUnitHeadOffice(office), names) : null
   const blocks = sections.flatMap((section) => {
     const own = lines.filter((line) => line.section === section)
     return own[0] ? [headingBlock(own[0].status), ...buildSuccessorTables(own)] : []
@@ -184,7 +197,8 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
   if (lines.length === 0) blocks.push(textBlock('ไม่มีรายการ'))
   if (view.rows.some(({kindName, state}) => kindName === 'role' && state === 'agreed'))
     blocks.push(textBlock('บทบาทในระบบที่ต้องมีผู้ยืนยันอีกคนหนึ่ง มีผลเมื่อได้รับการยืนยันแล้ว'))
-  if (hasOutdatedTransfers(view)) blocks.push(textBlock('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
+  if (hasOutdatedTransfers(view))
+    blocks.push(textBlock('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
   for (const status of await readFormerUnitStatus(deps, view, translator('th')))
     blocks.push(headingBlock(status.title), textBlock(status.text))
   const orders = await formatCitedOrders(deps, view, leftOn)

@@ -2,14 +2,20 @@
 // user may see.
 import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, listEnabledModules, type Reader, translator} from '#core'
-import {addMs, startOfBangkokDay, hashToken, readJson} from '#lib'
-import {findAccountActor, cachedCaller} from '#services/accounts'
-import type {ResponsibilityHolder, Responsibility, ResponsibilityKind, TransferObstacle} from '#services/handover'
+import {addMs, hashToken, readJson, startOfBangkokDay} from '#lib'
+import {cachedCaller, findAccountActor} from '#services/accounts'
+import type {Responsibility, ResponsibilityHolder, ResponsibilityKind, TransferObstacle} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
 import {loadServiceTimeline} from '../departure/departure.store.ts'
 import {type Departure, listOfficialDepartures} from '../departure/departure.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {selectHandoverAccounts, selectPreviousDayGrants, findHandoverNotice, officialWithAccount, selectSuccessions} from './handover.store.ts'
+import {
+  findHandoverNotice,
+  officialWithAccount,
+  selectHandoverAccounts,
+  selectPreviousDayGrants,
+  selectSuccessions,
+} from './handover.store.ts'
 import {type HandoverNotice, handoverNoticeDays, pendingSuccessionStates, type Succession} from './handover.ts'
 
 export type HandoverUser = Pick<Caller, 'actor' | 'ability'>
@@ -37,7 +43,10 @@ export type HandoverView = NonNullable<ReturnType<typeof buildHandoverView>>
 
 export const clampToTodayOrLater = (today: Day, day: Day | undefined): Day => (day && day > today ? day : today)
 
-export async function findResponsibilityHolder(db: Reader, officialId: string): Promise<(ResponsibilityHolder & {unitId: string}) | null> {
+export async function findResponsibilityHolder(
+  db: Reader,
+  officialId: string,
+): Promise<(ResponsibilityHolder & {unitId: string}) | null> {
   const row = await officialWithAccount(db, officialId)
   return row ? {officialId, accountId: row.accountId, name: fullName(row), unitId: row.unitId} : null
 }
@@ -68,10 +77,12 @@ export function currentDeparture(all: readonly Departure[], notice: HandoverNoti
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
   const known = all
     .filter(
-      ({day, until, isUndated}) => day <= addDays(today, handoverNoticeDays) && (!until || !isUndated || hasLeftWork(day)),
+      ({day, until, isUndated}) =>
+        day <= addDays(today, handoverNoticeDays) && (!until || !isUndated || hasLeftWork(day)),
     )
     .map((each) => (each.until ? {...each, isFinal: false} : each))
-  const isRemembered = ({day, isFinal}: Departure) => isFinal || day >= addDays(today, -handoverNoticeDays) || hasLeftWork(day)
+  const isRemembered = ({day, isFinal}: Departure) =>
+    isFinal || day >= addDays(today, -handoverNoticeDays) || hasLeftWork(day)
   return known.find(({day, isFinal}) => isFinal || day >= today) ?? known.findLast(isRemembered)
 }
 
@@ -132,7 +143,11 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
     if (!kind || entry.state !== 'passed' || !hasLostCause(entry)) continue
     if (rows.some(({key}) => key === entry.itemKey)) continue
     const formerItems = await kind.back?.of(db, from, translator(lang))
-    undone.push({entry, kind, item: formerItems?.find(({id}) => hashResponsibilityKey(entry.kind, id) === entry.itemKey)})
+    undone.push({
+      entry,
+      kind,
+      item: formerItems?.find(({id}) => hashResponsibilityKey(entry.kind, id) === entry.itemKey),
+    })
   }
   const over = entries.filter(
     ({kind, itemKey, secret, state}) =>
@@ -162,7 +177,12 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
  * Builds the caller for the user who agreed to a transfer, or returns null if that user may no longer make it. A user
  * who leaves on the transfer date acts with the roles of the previous day.
  */
-export async function findAgreeingCaller(deps: Deps, {from, today}: Handover, {item}: HandoverRow, {recordedBy, fromDay}: Succession) {
+export async function findAgreeingCaller(
+  deps: Deps,
+  {from, today}: Handover,
+  {item}: HandoverRow,
+  {recordedBy, fromDay}: Succession,
+) {
   const actor = await findAccountActor(deps.db, recordedBy, today)
   if (!actor) return null
   const id = actor.officialId ?? ''

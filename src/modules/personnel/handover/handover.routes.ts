@@ -5,10 +5,23 @@ import type {Lang} from '#thai'
 import {type Ctx, callerWithSubmission, type DefinePages, formGroup, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
 import {handBackResponsibilities, handOverResponsibilities} from './handover.actions.ts'
-import {handoverFields, resolveHandoverChoices, handBackFields, buildHandBackRowFields, buildHandoverRowFields, loadHandoverFormValues} from './handover.fields.ts'
+import {
+  buildHandBackRowFields,
+  buildHandoverRowFields,
+  handBackFields,
+  handoverFields,
+  loadHandoverFormValues,
+  resolveHandoverChoices,
+} from './handover.fields.ts'
 import {refreshHandoverNotice} from './handover.jobs.ts'
-import {handoverPage, buildHandoverMemo, readFormerUnitStatus, handBackPage} from './handover.page.ts'
-import {type HandoverView, canArrangeHandover, readHandover, buildHandoverView, calculateHandoverVersion} from './handover.read.ts'
+import {buildHandoverMemo, handBackPage, handoverPage, readFormerUnitStatus} from './handover.page.ts'
+import {
+  buildHandoverView,
+  calculateHandoverVersion,
+  canArrangeHandover,
+  type HandoverView,
+  readHandover,
+} from './handover.read.ts'
 import {findHandoverNotice} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 import {editableHandover} from './handover.wording.ts'
@@ -34,7 +47,9 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     messages: 'succession',
     load: (ctx) => load(ctx, ctx.state.lang),
     above: ({handover, person}) =>
-      canArrangeHandover(handover, person) ? [{label: handover.from.name, href: officialPath(handover.from.officialId)}] : [],
+      canArrangeHandover(handover, person)
+        ? [{label: handover.from.name, href: officialPath(handover.from.officialId)}]
+        : [],
   })
   form('arrange', {
     path: handoverPath(':id'),
@@ -53,10 +68,17 @@ export const handoverRoutes: DefinePages = (router, deps) => {
       }
     },
     // If the date is valid, `handle` reports unknown successor names together with the problems of the other rows.
-    check: async (input, view) => (input.fromDay ? [] : (await resolveHandoverChoices(deps.db, view, input, view.day)).problems),
+    check: async (input, view) =>
+      input.fromDay ? [] : (await resolveHandoverChoices(deps.db, view, input, view.day)).problems,
     async handle(view, input, {ctx, version}): Promise<string> {
       const {lang} = ctx.state
-      await handOverResponsibilities(deps, callerWithSubmission(ctx), lang === 'th' ? view : await load(ctx, 'th'), input, version)
+      await handOverResponsibilities(
+        deps,
+        callerWithSubmission(ctx),
+        lang === 'th' ? view : await load(ctx, 'th'),
+        input,
+        version,
+      )
       return announced(ctx, view)
     },
     redirect: (location) => location,

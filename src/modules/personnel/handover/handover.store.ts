@@ -1,7 +1,7 @@
 import {cached, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
 import {addDays, type Day} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
-import {vacatesPosition, orderActions} from '../order/order.ts'
+import {orderActions, vacatesPosition} from '../order/order.ts'
 import {type HandoverNotice, handoverPath, pendingSuccessionStates} from './handover.ts'
 
 export const successions = withEvents('succession', {
@@ -108,7 +108,11 @@ export const selectHandoverNotices = (db: Reader) => db.selectFrom('handoverNoti
 export const findHandoverNotice = (db: Reader, officialId: string) =>
   db.selectFrom('handoverNotice').selectAll().where('officialId', '=', officialId).executeTakeFirst()
 
-export async function replaceHandoverNotice(db: Writer, officialId: string, notice: HandoverNotice | null): Promise<void> {
+export async function replaceHandoverNotice(
+  db: Writer,
+  officialId: string,
+  notice: HandoverNotice | null,
+): Promise<void> {
   await db.deleteFrom('handoverNotice').where('officialId', '=', officialId).execute()
   if (notice) await db.insertInto('handoverNotice').values(notice).execute()
 }

@@ -4,7 +4,7 @@ import {scheduleJob} from '#services/jobs'
 import type {ReadTasks, Task} from '#services/tasks'
 import {fullName} from '#thai'
 import {findIssuedMoveOrder, listOpenHandoverNotices} from './handover.store.ts'
-import {handoverJob, handoverPath, type HandoverStep} from './handover.ts'
+import {type HandoverStep, handoverJob, handoverPath} from './handover.ts'
 
 export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}) =>
   (await listOpenHandoverNotices(db))
@@ -31,6 +31,7 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
  */
 export async function scheduleHandoverJob({db}: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const orders = [...new Set(events.flatMap(({subject, subjectId}) => (subject === 'Order' ? subjectId : [])))]
-  const isDue = orders.length > 0 ? await findIssuedMoveOrder(db, orders) : (await listOpenHandoverNotices(db)).length > 0
+  const isDue =
+    orders.length > 0 ? await findIssuedMoveOrder(db, orders) : (await listOpenHandoverNotices(db)).length > 0
   if (isDue) await scheduleJob(db, {kind: handoverJob, slot: handoverJob})
 }

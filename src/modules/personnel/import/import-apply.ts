@@ -2,15 +2,20 @@
 import {can, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
-import {lockOfficials, loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
-import {nationalIdIndex, buildNewOfficialRow, type OfficialRow} from '../official/official-row.ts'
+import {loadOfficialsByIdIndex, lockOfficials} from '../official/official-batch.store.ts'
+import {buildNewOfficialRow, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {imports, selectImportRows} from './import.store.ts'
-import {importPath, type ConflictingImportRow} from './import.ts'
+import {type ConflictingImportRow, importPath} from './import.ts'
+import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
 import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
-import {writeImportBatch, type ImportEffect, withDeferredOfficialIndexes, applyOfficialFieldChanges} from './import-effect.ts'
-import {orderRequiredRefusal, checkImportMoveLimit} from './import-moves.ts'
+import {
+  applyOfficialFieldChanges,
+  type ImportEffect,
+  withDeferredOfficialIndexes,
+  writeImportBatch,
+} from './import-effect.ts'
+import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
 import {decryptImportRow, type ImportRowContent} from './import-row.ts'
-import {catchImportConflicts, ImportConflictError} from './import-touched.ts'
 import type {ImportRowTable} from './tables.ts'
 
 const batchSize = 250

@@ -19,10 +19,14 @@ export function createClearedValueCounter(namesOf: UnitNames) {
             (each) => each.field === (field === 'group' ? 'unit' : /Type|Level/.test(field) && 'personnelType'),
           )
         for (const {field, after} of cells)
-          if (after === null && !follows(field)) counts.set(personnelColumnHeading(field), (counts.get(personnelColumnHeading(field)) ?? 0) + 1)
+          if (after === null && !follows(field))
+            counts.set(personnelColumnHeading(field), (counts.get(personnelColumnHeading(field)) ?? 0) + 1)
       }
     },
     remarks: (): ImportRemark[] =>
-      [...counts].map(([column, count]) => ({column, problem: {key: clearedValuesMessageKey, values: {column, count}}})),
+      [...counts].map(([column, count]) => ({
+        column,
+        problem: {key: clearedValuesMessageKey, values: {column, count}},
+      })),
   }
 }

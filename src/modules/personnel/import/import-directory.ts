@@ -5,7 +5,7 @@ import {type Ability, can, type Reader} from '#core'
 import {allUnits} from '../unit/unit.store.ts'
 import {buildUnitDirectory} from '../unit/unit-directory.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {toImportUnits} from '../workbook/unit-words.ts'
+import {toImportUnits} from '../workbook/unit-vocabulary.ts'
 import type {UnitNames} from './import-row.ts'
 
 export type ImportDirectory = {

@@ -2,7 +2,7 @@
 // until then. A workbook does not show how old a cell is, so the official's change history is used instead.
 import {listEventPayloads, type Reader} from '#core'
 import type {Message} from '#lib'
-import {type ImportAnswers, findAnswerChoice, type ImportQuestion} from '#lib/tables'
+import {findAnswerChoice, type ImportAnswers, type ImportQuestion} from '#lib/tables'
 import type {Day} from '#thai'
 import {fieldsByDatedKind} from '../official/official-correction.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -103,7 +103,8 @@ export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: 
   function settle(row: Row, histories: ReadonlyMap<string, History>, formerIds: ReadonlySet<string>): Row {
     if (row.outcome === 'created' && formerIds.has(row.nationalId)) {
       const asks = {key: 'import.doubt.former', values: {name: formatImportedName(row.official)}}
-      if (!isChosen('former', `former:${row.row}`, personnelColumnHeading('nationalId'), asks)) return rejectImportRow(row, 'former')
+      if (!isChosen('former', `former:${row.row}`, personnelColumnHeading('nationalId'), asks))
+        return rejectImportRow(row, 'former')
     }
     if (row.outcome === 'created' && isImplausible(null, row.official)) {
       const change = {field: 'salary', before: null, after: row.official.salary} as const

@@ -7,13 +7,13 @@ import type {ImportCounts} from './import.ts'
 import type {PlannedImportRow} from './import-match.ts'
 import {formatImportedName} from './import-plan.ts'
 import {
+  buildColumnSet,
   type ColumnSet,
+  changesOrderControlledFields,
+  encryptImportRow,
+  type ImportRowContent,
   listChangedCells,
   movedRowFlag,
-  changesOrderControlledFields,
-  type ImportRowContent,
-  encryptImportRow,
-  buildColumnSet,
   type UnitNames,
   warnedRowFlag,
 } from './import-row.ts'
@@ -61,8 +61,10 @@ export function buildImportRow(planned: PlannedImportRow, context: DraftContext)
 /**
  * Builds the stored preview row for a row that could not be parsed. Its cells are not copied from the uploaded file.
  */
-export const buildRejectedImportRow = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
-  toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
+export const buildRejectedImportRow = (
+  {row, name, nationalId, problems}: RefusedRow,
+  context: DraftContext,
+): ImportRowTable => toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 
 function toImportRow(
   {row, outcome}: Pick<PlannedImportRow, 'row' | 'outcome'>,
@@ -77,7 +79,9 @@ function toImportRow(
     sheetRow: row,
     outcome,
     columnsTouched:
-      buildColumnSet([...cells, ...refused]) | (content.warnings ? warnedRowFlag : 0) | (changesOrderControlledFields(content.changes ?? []) ? movedRowFlag : 0),
+      buildColumnSet([...cells, ...refused]) |
+      (content.warnings ? warnedRowFlag : 0) |
+      (changesOrderControlledFields(content.changes ?? []) ? movedRowFlag : 0),
     officialId: official?.id ?? null,
     officialVersion: official?.version ?? null,
     content: encryptImportRow(keys, importId, row, content),

@@ -1,5 +1,5 @@
 // Writes what an import does to officials, with its events. Used by the page and by the command line.
-import {awaitStatements, withDeferredIndexes, type NewEvent, type Tx, type Writer} from '#core'
+import {awaitStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
 import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
@@ -52,7 +52,11 @@ export const pickChangedValues = (changes: readonly FieldChange[], side: 'before
   Object.fromEntries(changes.map((change) => [change.field, change[side]]))
 
 /** Returns an official's values overlaid with either the `before` or the `after` values of `changes`. */
-export const applyOfficialFieldChanges = (row: OfficialRow, changes: readonly FieldChange[], side: 'before' | 'after') => ({
+export const applyOfficialFieldChanges = (
+  row: OfficialRow,
+  changes: readonly FieldChange[],
+  side: 'before' | 'after',
+) => ({
   ...pickOfficialValues(row),
   ...pickChangedValues(changes, side),
 })

@@ -1,7 +1,7 @@
 // An example workbook: the right headings, and two invented officials to overwrite.
 import type {Translate} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
+import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 
 /**
  * Two fictitious officials in fictitious offices. Their national IDs have a valid check digit but begin with 9, which

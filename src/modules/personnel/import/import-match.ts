@@ -2,14 +2,14 @@
 // personnel file.
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys, Message} from '#lib'
-import {type CellProblem, type ImportRemark, formatRowPositions} from '#lib/tables'
+import {type CellProblem, formatRowPositions, type ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
-import {findNamesakeFiles, buildNamesakeKey} from '../duplicate/duplicate.store.ts'
+import {buildNamesakeKey, findNamesakeFiles} from '../duplicate/duplicate.store.ts'
 import {formerNationalIds} from '../duplicate/former-file.ts'
 import {namesakeMessage} from '../duplicate/namesake.ts'
 import {loadOfficialDegrees, resolveEducationToStore} from '../entry/education.ts'
 import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
-import {recalculateOfficialColumns, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {nationalIdIndex, type OfficialRow, recalculateOfficialColumns} from '../official/official-row.ts'
 import {isDepartedStatus, leftService} from '../official/official-status.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
@@ -22,12 +22,17 @@ import type {FieldChange} from './import.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import type {DoubtfulValueChecker} from './import-doubts.ts'
 import {pickChangedValues} from './import-effect.ts'
-import {listMissingOfficialIds, buildMissingOfficialRemarks} from './import-missing.ts'
-import {formatImportedName, type PlannedRow, planImportRow, rejectOwnRecordChange, rejectTakenNationalId} from './import-plan.ts'
+import {buildMissingOfficialRemarks, listMissingOfficialIds} from './import-missing.ts'
+import {
+  formatImportedName,
+  type PlannedRow,
+  planImportRow,
+  rejectOwnRecordChange,
+  rejectTakenNationalId,
+} from './import-plan.ts'
 import {createPositionNumberChecker} from './import-posts.ts'
-import {listChangedCells, changesOrderControlledFields, type UnitNames} from './import-row.ts'
+import {changesOrderControlledFields, listChangedCells, type UnitNames} from './import-row.ts'
 import {importValueToPlainText} from './import-value.ts'
-
 
 /**
  * Rejects rows that would undo a change made by an order, or end an oversight officer's role. Only another order may
@@ -51,7 +56,10 @@ async function rejectOrderConflicts(
       const order = isControlledByOrders(change) && findOrderThatSetValue(change, lines.get(row.stored.id) ?? [])
       if (order) return buildCellProblems(row.row, change, describeOrderConflict(order), namesOf)
       // The dates of birth and first appointment together determine when retirement ends a role.
-      const next = {...row.stored, ...pickChangedValues(affectsRetirement(change) ? row.changes.filter(affectsRetirement) : [change], 'after')}
+      const next = {
+        ...row.stored,
+        ...pickChangedValues(affectsRetirement(change) ? row.changes.filter(affectsRetirement) : [change], 'after'),
+      }
       const role = atStake(row.stored, {...next, ...recalculateOfficialColumns(row.stored, next)})
       if (!role) return []
       const problem = {key: 'official.overseer.follows', values: {role}}
@@ -84,7 +92,12 @@ function describeOrderConflict(order: AppliedLine) {
   return {problem, hint: {key: 'import.refused.orderedHint'}}
 }
 
-function buildCellProblems(row: number, change: FieldChange, why: Pick<CellProblem, 'problem' | 'hint'>, namesOf: UnitNames) {
+function buildCellProblems(
+  row: number,
+  change: FieldChange,
+  why: Pick<CellProblem, 'problem' | 'hint'>,
+  namesOf: UnitNames,
+) {
   return listChangedCells([change], namesOf).map(({field, after}) => ({
     row,
     column: personnelColumnHeading(field),
@@ -92,7 +105,6 @@ function buildCellProblems(row: number, change: FieldChange, why: Pick<CellProbl
     ...why,
   }))
 }
-
 
 type Row = PlannedRow<OfficialRow>
 
@@ -145,8 +157,16 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
   const unread = reading.refused.map(({nationalId}) => nationalIdIndex(keys, nationalId.replace(/\D/g, '')))
-  await onMissing(buildMissingOfficialRemarks(await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds})))
-  const warnOfPosts = await createPositionNumberChecker(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
+  await onMissing(
+    buildMissingOfficialRemarks(
+      await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds}),
+    ),
+  )
+  const warnOfPosts = await createPositionNumberChecker(db, ability, {
+    sheets: table.sheets,
+    people: new Set(indexes),
+    unitIds,
+  })
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
   const formerIds = await formerNationalIds(db, keys)
   for (let from = 0; from < rows.length; from += batchSize) {
@@ -177,11 +197,15 @@ function planOne(
   if (stored && !can(ability, 'correct', 'Official', stored)) return rejectOwnRecordChange(read)
   // Skip the warnings that parsing the row has already produced.
   const warned = findUnusualOfficialValues(null, read.official, today, false).map(({field}) => field)
-  for (const {field, message} of findUnusualOfficialValues(stored, 'values' in planned ? planned.values : planned.official, today))
-    if (!warned.includes(field)) planned.warnings.push({row: read.row, column: personnelColumnHeading(field), problem: message})
+  for (const {field, message} of findUnusualOfficialValues(
+    stored,
+    'values' in planned ? planned.values : planned.official,
+    today,
+  ))
+    if (!warned.includes(field))
+      planned.warnings.push({row: read.row, column: personnelColumnHeading(field), problem: message})
   return planned
 }
-
 
 /**
  * Creates a function that warns of rows that would create a second personnel file for one person, or return someone to

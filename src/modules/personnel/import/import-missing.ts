@@ -35,7 +35,12 @@ export const buildMissingOfficialRemarks = (ids: readonly string[]): ImportRemar
     ? []
     : [{problem: {key: missingOfficialsMessageKey, values: {count: ids.length, ids: ids.slice(0, maxNamed).join()}}}]
 
-export async function buildMissingOfficialsCallout(db: Reader, ability: Ability, remarks: readonly ImportRemark[], t: Translate) {
+export async function buildMissingOfficialsCallout(
+  db: Reader,
+  ability: Ability,
+  remarks: readonly ImportRemark[],
+  t: Translate,
+) {
   const values = remarks.find(({problem}) => problem.key === missingOfficialsMessageKey)?.problem.values
   if (!values) return null
   const people = await visibleOfficials(db, ability, String(values.ids).split(','))

@@ -16,7 +16,10 @@ export type MoveLimitExcess = {rows: number; allowed: number}
  * Returns the count and the limit if an import moves more officials than the setting `imports.movedRows` allows, and
  * otherwise null.
  */
-export async function checkImportMoveLimit({db, today}: {db: Reader; today: Day}, importId: string): Promise<MoveLimitExcess | null> {
+export async function checkImportMoveLimit(
+  {db, today}: {db: Reader; today: Day},
+  importId: string,
+): Promise<MoveLimitExcess | null> {
   const rows = await countMovedImportRows(db, importId)
   const allowed = await readSetting(db, 'imports.movedRows', today)
   return rows > allowed ? {rows, allowed} : null

@@ -13,14 +13,20 @@ import {
 } from '#core'
 import {forbidden, type Keys, type Message, newId} from '#lib'
 import {parseSheets} from '#lib/sheets/parse'
-import {type ImportAnswers, type CellProblem, type ImportRemark, decodeRowPosition} from '#lib/tables'
-import {matchAnswersToQuestions, loadSavedImportAnswers, type QuestionView, buildQuestionViews, saveImportAnswers} from '#services/imports'
+import {type CellProblem, decodeRowPosition, type ImportAnswers, type ImportRemark} from '#lib/tables'
+import {
+  buildQuestionViews,
+  loadSavedImportAnswers,
+  matchAnswersToQuestions,
+  type QuestionView,
+  saveImportAnswers,
+} from '#services/imports'
 import {readSetting} from '#services/settings'
 import type {Lang} from '#thai'
 import {buildNewOfficialRow} from '../official/official-row.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
-import {type WorkbookParseOptions, parseOfficialSheets} from '../workbook/read-officials.ts'
+import {parseOfficialSheets, type WorkbookParseOptions} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {newImport} from './import.actions.ts'
@@ -30,15 +36,20 @@ import {retryOnDuplicateOfficial} from './import-apply.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
 import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
 import {createDoubtfulValueChecker, omitDoubtfulValueAnswers} from './import-doubts.ts'
-import {addToImportTally, buildImportRow, buildRejectedImportRow, emptyImportTally, warningsByRow} from './import-draft.ts'
-import {writeImportBatch, type ImportEffect, withDeferredOfficialIndexes} from './import-effect.ts'
+import {
+  addToImportTally,
+  buildImportRow,
+  buildRejectedImportRow,
+  emptyImportTally,
+  warningsByRow,
+} from './import-draft.ts'
+import {type ImportEffect, withDeferredOfficialIndexes, writeImportBatch} from './import-effect.ts'
 import {type PlannedImportRow, planImportRows} from './import-match.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
-import {orderRequiredRefusal, checkImportMoveLimit} from './import-moves.ts'
-import {listChangedCells, changesOrderControlledFields} from './import-row.ts'
+import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
+import {changesOrderControlledFields, listChangedCells} from './import-row.ts'
 import {importValueToPlainText} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
-
 
 type RowLocation = ReturnType<typeof decodeRowPosition>
 
@@ -170,7 +181,11 @@ export async function importOfficials(
   )
 }
 
-const parseWorkbook = async (bytes: Uint8Array, reading: WorkbookParseOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
+const parseWorkbook = async (
+  bytes: Uint8Array,
+  reading: WorkbookParseOptions,
+  {alone}: ImportOptions,
+): Promise<WorkbookReading> =>
   alone ? parseOfficialSheets(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
 
 async function reportDryRun(
@@ -253,7 +268,12 @@ async function importParsedWorkbook(
   return reporter.finish()
 }
 
-function buildEffect(planned: readonly PlannedImportRow[], drafts: readonly ImportRowTable[], keys: Keys, now: string): ImportEffect {
+function buildEffect(
+  planned: readonly PlannedImportRow[],
+  drafts: readonly ImportRowTable[],
+  keys: Keys,
+  now: string,
+): ImportEffect {
   const effect: ImportEffect = {created: [], changed: []}
   for (const [at, row] of planned.entries()) {
     if (row.outcome === 'created') {

@@ -48,8 +48,11 @@ export function planImportRow<S extends StoredOfficial>(
     : {...planned, outcome: 'changed', stored, values: newValues, changes}
 }
 
-export const formatImportedName = ({title, firstName, surname}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string =>
-  fullName({title, firstName, surname})
+export const formatImportedName = ({
+  title,
+  firstName,
+  surname,
+}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string => fullName({title, firstName, surname})
 
 /**
  * Rejects a row whose national ID belongs to an official whom the importing user may not see. The message says only
@@ -135,7 +138,11 @@ function mergeWithStored(
  * Reports empty cells that are required for a civil servant. Only the workbook's columns are checked, unless this row
  * makes the person a civil servant.
  */
-function unfilledCells(read: ParsedOfficialRow, stored: OfficialValues | null, newValues: OfficialValues): CellProblem[] {
+function unfilledCells(
+  read: ParsedOfficialRow,
+  stored: OfficialValues | null,
+  newValues: OfficialValues,
+): CellProblem[] {
   if (read.unfilled.length === 0 || newValues.personnelType !== civilServant) return []
   const isOne = stored?.personnelType === civilServant
   const unfilled = read.unfilled.filter(
@@ -148,7 +155,10 @@ function unfilledCells(read: ParsedOfficialRow, stored: OfficialValues | null, n
  * Reports a position level that does not belong to the position type, which can happen when one comes from the workbook
  * and the other from the register.
  */
-function mismatchedLevel({row, present}: ParsedOfficialRow, {positionType, positionLevel}: OfficialValues): CellProblem[] {
+function mismatchedLevel(
+  {row, present}: ParsedOfficialRow,
+  {positionType, positionLevel}: OfficialValues,
+): CellProblem[] {
   if (positionType === null || positionLevel === null || levelBelongsTo(positionLevel, positionType)) return []
   const read = readPositionLevel(positionLevel, positionType)
   if (read.ok) return []

@@ -6,9 +6,9 @@ import {formatRowPositions} from '#lib/tables'
 import type {OfficialRow} from '../official/official-row.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {mapUnitsToDepartments} from '../position/department.ts'
-import {type PositionCandidates, loadPositionCandidates, pickMatchingPosition} from '../position/position-link.store.ts'
-import {type PositionReference, needsPositionLookup, positionTitlesMatch} from '../position/position-link.ts'
-import {listPositionNumberHolders, departmentPositionKey, holdSamePosition} from '../position/shared-post.store.ts'
+import {loadPositionCandidates, type PositionCandidates, pickMatchingPosition} from '../position/position-link.store.ts'
+import {needsPositionLookup, type PositionReference, positionTitlesMatch} from '../position/position-link.ts'
+import {departmentPositionKey, holdSamePosition, listPositionNumberHolders} from '../position/shared-post.store.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {PlannedRow} from './import-plan.ts'
@@ -54,9 +54,13 @@ export async function createPositionNumberChecker(db: Reader, ability: Ability, 
       if (post) postsByRow.set(row.row, post.id)
       if (!first) firstRows.set(seat, row.row)
       else if (holdSamePosition({positionId: postsByRow.get(first) ?? null}, holder))
-        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: formatRowPositions([first], file.sheets)}})
+        warn(row, named, {
+          key: 'workbook.positionNumber.shared',
+          values: {row: formatRowPositions([first], file.sheets)},
+        })
       if (!isNew) return
-      if (register?.get(seat)?.some((other) => holdSamePosition(other, holder))) warn(row, named, {key: 'import.postHeld'})
+      if (register?.get(seat)?.some((other) => holdSamePosition(other, holder)))
+        warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
     }
     postings.forEach(check)
@@ -68,7 +72,11 @@ function postingOf(row: Row): Posting[] {
   if (row.outcome === 'created') return [{row, named: row.official, isNew: true}]
   if (row.outcome === 'unchanged') return [{row, named: row.stored, isNew: false}]
   return [
-    {row, named: {...row.values, positionId: row.stored.positionId}, isNew: needsPositionLookup(row.stored, row.values)},
+    {
+      row,
+      named: {...row.values, positionId: row.stored.positionId},
+      isNew: needsPositionLookup(row.stored, row.values),
+    },
   ]
 }
 
@@ -76,7 +84,11 @@ function postingOf(row: Row): Posting[] {
  * Loads the officials who have a position number in the workbook's departments but are not in the workbook, grouped by
  * the key of their position.
  */
-async function loadOtherHolders(db: Reader, {people, unitIds}: WorkbookSummary, departments: ReadonlyMap<string, string>) {
+async function loadOtherHolders(
+  db: Reader,
+  {people, unitIds}: WorkbookSummary,
+  departments: ReadonlyMap<string, string>,
+) {
   const wanted = new Set([...unitIds].map((id) => departments.get(id)))
   const holders = await listPositionNumberHolders(
     db,
@@ -92,7 +104,11 @@ async function loadOtherHolders(db: Reader, {people, unitIds}: WorkbookSummary, 
  * Explains why a position number could not be linked to a position. Positions that the importing user may not see are
  * treated as nonexistent.
  */
-function whyUnlinked({own, others}: PositionCandidates, {positionTitle}: PositionReference, ability: Ability): Message | null {
+function whyUnlinked(
+  {own, others}: PositionCandidates,
+  {positionTitle}: PositionReference,
+  ability: Ability,
+): Message | null {
   const seen = (posts: PositionCandidates['own']) =>
     posts.filter((post) => post.abolishedOn === null && can(ability, 'read', 'Position', post))
   const near = seen(own)

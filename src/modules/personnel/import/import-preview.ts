@@ -3,7 +3,7 @@
 import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
-import {saveImportReading, loadUploadedFile} from '#services/imports'
+import {loadUploadedFile, saveImportReading} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
@@ -12,7 +12,14 @@ import {importPath, serializeSheets} from './import.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
 import {loadImportDirectory} from './import-directory.ts'
 import {createDoubtfulValueChecker} from './import-doubts.ts'
-import {addToImportTally, buildImportRow, buildRejectedImportRow, emptyImportTally, type ImportTally, warningsByRow} from './import-draft.ts'
+import {
+  addToImportTally,
+  buildImportRow,
+  buildRejectedImportRow,
+  emptyImportTally,
+  type ImportTally,
+  warningsByRow,
+} from './import-draft.ts'
 import {planImportRows} from './import-match.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
@@ -37,7 +44,8 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
     units: directory.units,
     today: deps.clock.today(),
   })
-  if (reading.read === 0 && reading.problems.length > 0) return finishPreview(deps, run, row, reading, emptyImportTally())
+  if (reading.read === 0 && reading.problems.length > 0)
+    return finishPreview(deps, run, row, reading, emptyImportTally())
   progress(parsingProgressShare, {key: 'import.doing.comparing', values: {rows: reading.read}})
   const warnings = warningsByRow(reading)
   const cleared = createClearedValueCounter(directory.namesOf)
@@ -47,7 +55,9 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
     addToImportTally(tally, drafts)
     await transact(deps, caller, (tx) => insertImportRows(tx.db, drafts))
     const {created, changed, unchanged, refused} = tally
-    progress(parsingProgressShare + ((1 - parsingProgressShare) * (created + changed + unchanged + refused)) / reading.read)
+    progress(
+      parsingProgressShare + ((1 - parsingProgressShare) * (created + changed + unchanged + refused)) / reading.read,
+    )
   }
   const {refused} = reading
   for (let from = 0; from < refused.length; from += batchSize) {

@@ -6,11 +6,11 @@ import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
-import {imports, selectImportRows, selectConflictingImportRows} from './import.store.ts'
-import {importPath, type ConflictingImportRow} from './import.ts'
-import {pickChangedValues, applyOfficialFieldChanges} from './import-effect.ts'
+import {imports, selectConflictingImportRows, selectImportRows} from './import.store.ts'
+import {type ConflictingImportRow, importPath} from './import.ts'
+import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
+import {applyOfficialFieldChanges, pickChangedValues} from './import-effect.ts'
 import {decryptImportRow} from './import-row.ts'
-import {catchImportConflicts, ImportConflictError} from './import-touched.ts'
 import {deleteOfficials, type OfficialRestoration, restoreOfficials} from './official-restore.store.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -27,7 +27,11 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
   const outcomes = ['created', 'changed'] as const
-  const touched = await selectConflictingImportRows(tx.db, importId, {outcomes: [...outcomes], grown: 1, limit: maxConflicts})
+  const touched = await selectConflictingImportRows(tx.db, importId, {
+    outcomes: [...outcomes],
+    grown: 1,
+    limit: maxConflicts,
+  })
   if (touched.length > 0) throw new ImportConflictError(touched)
   let done = 0
   for (const outcome of outcomes) {
@@ -77,7 +81,8 @@ async function lockUnchangedOfficials(tx: Tx, rows: readonly ImportRowTable[]): 
 async function removeAll(tx: Tx, importId: string, rows: readonly OfficialRow[]): Promise<void> {
   const ids = pluckIds(rows)
   const withAccount = await officialsWithAccount(tx.db, ids)
-  if (withAccount.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: withAccount.length}})
+  if (withAccount.length > 0)
+    throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: withAccount.length}})
   await deleteOfficials(tx.db, ids)
   for (const row of rows)
     tx.record({

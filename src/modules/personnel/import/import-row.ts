@@ -1,5 +1,5 @@
 // A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
-import {type Keys, unsealBytes, readJson, sealBytes} from '#lib'
+import {type Keys, readJson, sealBytes, unsealBytes} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from '../workbook/columns.ts'
@@ -20,10 +20,19 @@ export type ImportRowContent = {
 
 const encryptionPurpose = (importId: string, row: number) => `import_row.content ${importId} ${row}`
 
-export const encryptImportRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, content: ImportRowContent): Buffer =>
-  sealBytes(keys.file, encryptionPurpose(importId, row), Buffer.from(JSON.stringify(content)))
+export const encryptImportRow = (
+  keys: Pick<Keys, 'file'>,
+  importId: string,
+  row: number,
+  content: ImportRowContent,
+): Buffer => sealBytes(keys.file, encryptionPurpose(importId, row), Buffer.from(JSON.stringify(content)))
 
-export const decryptImportRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, sealed: Uint8Array): ImportRowContent =>
+export const decryptImportRow = (
+  keys: Pick<Keys, 'file'>,
+  importId: string,
+  row: number,
+  sealed: Uint8Array,
+): ImportRowContent =>
   readJson<ImportRowContent>(unsealBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
 
 /** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
@@ -64,7 +73,8 @@ export const buildColumnSet = (names: Iterable<string>): ColumnSet => {
   return set
 }
 
-export const listColumnsInSet = (set: ColumnSet) => personnelWorkbookColumns.filter((_column, at) => (set & (1 << at)) !== 0)
+export const listColumnsInSet = (set: ColumnSet) =>
+  personnelWorkbookColumns.filter((_column, at) => (set & (1 << at)) !== 0)
 
 /** Looks up a unit's office name and group name, as written in a workbook. */
 export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined

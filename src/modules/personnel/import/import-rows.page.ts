@@ -3,23 +3,22 @@ import {type Reader, type Translate, translator} from '#core'
 import type {Keys, Message} from '#lib'
 import {decodeRowPosition} from '#lib/tables'
 import {isNationalId, type Lang, maskNationalId, plainNumber} from '#thai'
-import {formModel, buildPager, withQuery} from '#web'
-import {personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
+import {buildPager, formModel, withQuery} from '#web'
+import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 import {type ImportRowQuery, selectImportRows} from './import.store.ts'
 import {type ImportOutcome, type ImportState, importOutcomes, importPath, parseImportSheetNames} from './import.ts'
 import {
   type ColumnSet,
-  listChangedCells,
-  findColumnBit,
-  listColumnsInSet,
   decryptImportRow,
+  findColumnBit,
   type ImportRowContent,
+  listChangedCells,
+  listColumnsInSet,
   type UnitNames,
   warnedRowFlag,
 } from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
-
 
 /** The tabs of a preview. `written`: new and changed rows together; `warnedRowFlag`: rows with a remark. */
 const views = ['written', ...importOutcomes, 'warned', 'all'] as const
@@ -114,7 +113,11 @@ export async function listRejectedImportRows({db, keys}: RowDeps, {id}: Pick<Imp
 }
 
 /** Builds the row list of an import page, with its tabs, search and filters. An unreadable file has no tabs or rows. */
-export function importRowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown: {namesOf: UnitNames; lang: Lang}) {
+export function importRowsPage(
+  row: ImportTable,
+  {filter, rows, more}: RowsRead,
+  shown: {namesOf: UnitNames; lang: Lang},
+) {
   const t = translator(shown.lang)
   const {view, column, after} = filter
   const last = rows.at(-1)
@@ -125,7 +128,9 @@ export function importRowsPage(row: ImportTable, {filter, rows, more}: RowsRead,
     filters: filtersOf(row, filter, t),
     chips: column === '' ? [] : [{label: headingNamed(column), href: pathOf(row.id, {view})}],
     clear: pathOf(row.id, {view}),
-    items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: parseImportSheetNames(row), ...shown})),
+    items: rows.map((each) =>
+      rowModel(each, each.content, {state: row.state, sheets: parseImportSheetNames(row), ...shown}),
+    ),
     next,
     total: column === '' ? countOf(row, view) : null,
     pager: buildPager(after > 0 ? pathOf(row.id, {view, column}) : null, next),
@@ -182,7 +187,8 @@ function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   }
 }
 
-const headingNamed = (field: string): string => personnelWorkbookColumns.find((column) => column.field === field)?.heading ?? field
+const headingNamed = (field: string): string =>
+  personnelWorkbookColumns.find((column) => column.field === field)?.heading ?? field
 
 const tones = {created: 'good', changed: 'info', unchanged: 'neutral', refused: 'attention'} as const
 const icons = {created: 'plus', changed: 'pencil', unchanged: 'minus', refused: 'alert-triangle'} as const
@@ -202,7 +208,11 @@ type DisplayContext = {state: ImportState; sheets: readonly string[]; namesOf: U
  * Builds the view model of one preview row. The national ID is always masked, and a new official gets a link only after
  * the import is applied.
  */
-function rowModel({sheetRow, outcome, officialId}: Row, content: ImportRowContent, {state, sheets, namesOf, lang}: DisplayContext) {
+function rowModel(
+  {sheetRow, outcome, officialId}: Row,
+  content: ImportRowContent,
+  {state, sheets, namesOf, lang}: DisplayContext,
+) {
   const t = translator(lang)
   const formatMessage = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
   const exists = outcome === 'created' ? state === 'applied' : outcome !== 'refused'

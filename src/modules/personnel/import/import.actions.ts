@@ -1,11 +1,11 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
-import {deleteUploadedFile, type ImportHandler, calculateUploadExpiry} from '#services/imports'
+import {calculateUploadExpiry, deleteUploadedFile, type ImportHandler} from '#services/imports'
 import {isJobActive, jobProgress, scheduleJob} from '#services/jobs'
 import {editableUnits, findUploaderOffice} from '../workbook/office.ts'
 import {deleteImportRows, imports, insertImport} from './import.store.ts'
 import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
-import {orderRequiredRefusal, checkImportMoveLimit} from './import-moves.ts'
+import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
 const encryptionPurpose = 'import.file_name'

@@ -7,12 +7,11 @@ import {isJobActive, type JobProgress} from '#services/jobs'
 import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
 import {fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
-import {type ImportState, type ImportAction, importPath, importsPath, isImportActionAllowed} from './import.ts'
+import {type ImportAction, type ImportState, importPath, importsPath, isImportActionAllowed} from './import.ts'
 import {clearedValuesMessageKey} from './import-cleared.ts'
 import {missingOfficialsMessageKey} from './import-missing.ts'
 import type {MoveLimitExcess} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
-
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
 
@@ -24,7 +23,8 @@ const fileCallouts = (row: ImportTable, t: Translate) => ({
     'import.page.warnings',
     t,
   ),
-  cleared: row.state === 'previewed' ? buildRemarksCallout(clearedIn(row), 'attention', 'import.page.cleared', t) : null,
+  cleared:
+    row.state === 'previewed' ? buildRemarksCallout(clearedIn(row), 'attention', 'import.page.cleared', t) : null,
 })
 
 const clearedIn = (row: ImportTable): ImportRemark[] => parseImportWarnings(row).filter(isCleared)
@@ -188,7 +188,8 @@ function buildDetails({row, fileName, t, lang}: ImportPageInput) {
 /** The actions that are possible now, each with its consequences for the person to confirm. */
 function actionsOf({row, ability, tooMany, unanswered, t}: ImportPageInput, underWay: boolean) {
   const {created, changed, refused, version} = row
-  const may = (verb: ImportAction) => !underWay && isImportActionAllowed(verb, row.state) && can(ability, verb, 'Import', row)
+  const may = (verb: ImportAction) =>
+    !underWay && isImportActionAllowed(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
   const at = (noun: string) => `${importPath(row.id)}/${noun}`
   const days = Math.max(0, daysBetween(bangkokDay(row.readAt ?? row.uploadedAt), bangkokDay(row.expiresAt)))

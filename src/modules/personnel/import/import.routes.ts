@@ -2,15 +2,22 @@ import {type Ability, canSome, type Deps, latestEvents, type Reader, recordReadA
 import {forbidden, idPattern, notFound, orNotFound, readJson} from '#lib'
 import {formatRowPositions} from '#lib/tables'
 import {loadTimeline} from '#services/history'
-import {buildImportPanel, buildImportFormOptions, buildRejectedRowsWorkbook, findUploadedTable, loadUploadedFile, tableUploadField} from '#services/imports'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  buildRejectedRowsWorkbook,
+  findUploadedTable,
+  loadUploadedFile,
+  tableUploadField,
+} from '#services/imports'
 import {isJobActive, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {
+  buildPager,
   type Ctx,
   formGroup,
   pageHead,
-  buildPager,
   type Routes,
   type ShownForm,
   sendWorkbook,
@@ -21,9 +28,9 @@ import {visibleOfficials} from '../official/official-records.store.ts'
 import {countUnregisteredPositions} from '../position/position-fill.store.ts'
 import {positionsFromOfficialsPath} from '../position/position-import.ts'
 import {readWorkbookRowCells} from '../workbook/cells-of-rows.ts'
-import {personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
-import {decryptImportFileName, scheduleImportJob, removeImport} from './import.actions.ts'
-import {importPage, importStatusBadge, type ConflictingRowView, parseImportWarnings} from './import.page.ts'
+import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
+import {decryptImportFileName, removeImport, scheduleImportJob} from './import.actions.ts'
+import {type ConflictingRowView, importPage, importStatusBadge, parseImportWarnings} from './import.page.ts'
 import {imports, listVisibleImports} from './import.store.ts'
 import {importPath, importsPath, isImportActionAllowed, parseImportSheetNames} from './import.ts'
 import {loadImportDirectory} from './import-directory.ts'
@@ -31,7 +38,7 @@ import {exampleWorkbook} from './import-example.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {checkImportMoveLimit} from './import-moves.ts'
 import {formatImportedName} from './import-plan.ts'
-import {loadImportPreviewRows, listRejectedImportRows, importRowsPage} from './import-rows.page.ts'
+import {importRowsPage, listRejectedImportRows, loadImportPreviewRows} from './import-rows.page.ts'
 import type {ImportTable} from './tables.ts'
 
 /** The maximum number of conflicting rows that the import page lists. */
@@ -63,7 +70,6 @@ async function loadConflictViews(
     }),
   }
 }
-
 
 type ListedImport = {row: ImportTable; fileName: string}
 
@@ -224,7 +230,12 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const refused = await listRejectedImportRows(deps, row)
   const {units} = await loadImportDirectory(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
-  const table = await readWorkbookRowCells({...(await loadUploadedFile(deps, row.fileId)), units, today: deps.clock.today(), rows})
+  const table = await readWorkbookRowCells({
+    ...(await loadUploadedFile(deps, row.fileId)),
+    units,
+    today: deps.clock.today(),
+    rows,
+  })
   await recordReadAccess(deps, ctx.state.caller, async (tx) =>
     imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )

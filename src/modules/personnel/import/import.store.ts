@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import {type Ability, entity, insertMany, type Reader, readInBatches, type Writer} from '#core'
 import {leftService} from '../official/official-status.ts'
-import {type ImportOutcome, importPath, type ConflictingImportRow} from './import.ts'
+import {type ConflictingImportRow, type ImportOutcome, importPath} from './import.ts'
 import {type ColumnSet, movedRowFlag} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
@@ -19,7 +19,12 @@ export const imports = entity('import', {
 export const insertImport = (db: Writer, row: ImportTable) => db.insertInto('import').values(row).execute()
 
 /** The imports that the reader may read, newest first, beginning after the id `before`. */
-export const listVisibleImports = (db: Reader, ability: Ability, before: string | null, limit: number): Promise<ImportTable[]> =>
+export const listVisibleImports = (
+  db: Reader,
+  ability: Ability,
+  before: string | null,
+  limit: number,
+): Promise<ImportTable[]> =>
   imports
     .all(db, ability)
     .$if(before !== null, (query) => query.where('id', '<', before ?? ''))

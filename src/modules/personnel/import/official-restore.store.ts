@@ -4,7 +4,12 @@ import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {postingsInForce} from '../official/official-batch.store.ts'
-import {toOfficialColumns, recalculateOfficialColumns, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
+import {
+  type OfficialRow,
+  type OfficialValues,
+  recalculateOfficialColumns,
+  toOfficialColumns,
+} from '../official/official-row.ts'
 import {updateOfficialRows} from '../official/official-write.store.ts'
 
 const datedTables = ['officialPosting', 'officialSalary', 'officialStatus'] as const

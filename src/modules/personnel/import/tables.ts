@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
-import type {ImportOutcome, ImportState, ConflictingImportRow} from './import.ts'
+import type {ConflictingImportRow, ImportOutcome, ImportState} from './import.ts'
 
 declare module '#core' {
   interface Database {

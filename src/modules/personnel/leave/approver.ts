@@ -1,19 +1,24 @@
 // Determines who approves a leave request, using the office's table of approval limits.
 
 import type {Actor, Office, Reader} from '#core'
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {officeHolders} from '../office-holders.store.ts'
-import type {UnitDirectory, DirectoryUnit} from '../unit/unit-directory.ts'
+import type {DirectoryUnit, UnitDirectory} from '../unit/unit-directory.ts'
 import {countUnbrokenLeaveDays, type LeaveRequest} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
-import {type LeaveApprover, isIllness, type LeaveKind} from './leave.ts'
+import {isIllness, type LeaveApprover, type LeaveKind} from './leave.ts'
 import type {LeavePerson} from './person.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
 
 /** The leave types that the head of an office approves regardless of their length. */
 const kindsApprovedByHead: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
 
-function findApproverByLimits(person: LeavePerson, request: LeaveRequest, directory: UnitDirectory, law: LeaveLaw): LeaveApprover {
+function findApproverByLimits(
+  person: LeavePerson,
+  request: LeaveRequest,
+  directory: UnitDirectory,
+  law: LeaveLaw,
+): LeaveApprover {
   const {kind, fromDay} = request
   if (!isIllness(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
   const days = countUnbrokenLeaveDays(person, request, law)
@@ -35,7 +40,11 @@ type ApproverContext = {db: Reader; actor: Actor; directory: UnitDirectory; law:
  * Determines who approves a leave request. Heads of offices and auditors report to no other head, so they apply to the
  * governor.
  */
-export async function determineLeaveApprover(person: LeavePerson, request: LeaveRequest, around: ApproverContext): Promise<LeaveApprover> {
+export async function determineLeaveApprover(
+  person: LeavePerson,
+  request: LeaveRequest,
+  around: ApproverContext,
+): Promise<LeaveApprover> {
   const {db, actor, directory, law} = around
   const approver = findApproverByLimits(person, request, directory, law)
   const unit = directory.get(person.unitId)

@@ -3,15 +3,21 @@
 
 import type {Deps, Reader} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {pickLikelySigner, loadOfficeNames, listEligibleSigners, signatureLines, signerPostLines} from '#services/approvals'
+import {
+  listEligibleSigners,
+  loadOfficeNames,
+  pickLikelySigner,
+  signatureLines,
+  signerPostLines,
+} from '#services/approvals'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {loadLeaveApproverTitle, findUnitHeadOffice} from './approver.ts'
-import {isLeaveUsageKnown, toLeaveLimitKind, sumLeaveDaysOnForms, calculateVacationEntitlement} from './balance.ts'
+import {findUnitHeadOffice, loadLeaveApproverTitle} from './approver.ts'
+import {calculateVacationEntitlement, isLeaveUsageKnown, sumLeaveDaysOnForms, toLeaveLimitKind} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, type Leave, withLeaveInterruptions} from './days.ts'
 import {type LawDeps, type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {fiscalPeriod} from './leave.ts'
-import {type LeavePerson, findUnitAtLeaveDecision, filterPersonLeave} from './person.ts'
+import {filterPersonLeave, findUnitAtLeaveDecision, type LeavePerson} from './person.ts'
 import {signedLeaveFormSchema} from './signed-leave-form.schema.ts'
 import type {LeaveTable} from './tables.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
@@ -50,14 +56,21 @@ function statisticsOf(person: LeavePerson, form: Form, law: LeaveLaw) {
 /** Finds the person who decided on the approver's behalf or, for a pending request, currently acts for the approver. */
 async function actingSigner(deps: FormDeps, person: LeavePerson, {approver, decidedOn, decidedByName}: Form) {
   const directory = await loadUnitDirectoryOnDate(deps.db)
-  const unit = directory.get(findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '')
+  const unit = directory.get(
+    findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '',
+  )
   if (!unit) return null
   const office = findUnitHeadOffice(unit)
   const step = {office, unitId: unit.id, matter: 'leave', amount: null, proposedBy: null}
   const holders = await listEligibleSigners(deps, deps.db, step, decidedOn ?? deps.clock.today())
   const signer = decidedByName ? holders.find(({name}) => isSameName(name, decidedByName)) : pickLikelySigner(holders)
   if (!signer?.mandate || signer.officialId === person.id) return null
-  const [, ...lines] = signatureLines(signer.name, office, signer.mandate, await loadOfficeNames(deps, deps.db, unit.id))
+  const [, ...lines] = signatureLines(
+    signer.name,
+    office,
+    signer.mandate,
+    await loadOfficeNames(deps, deps.db, unit.id),
+  )
   return {name: signer.name, lines}
 }
 
@@ -97,7 +110,12 @@ export const readSignedLeaveForm = frozenJsonReader('signed leave form', signedL
  * Builds the JSON snapshot for the column `asSigned`. When correcting the leave `before`, keeps its statistics if the
  * leave type and start date are unchanged.
  */
-export async function snapshotLeaveForm(deps: FormDeps, person: LeavePerson, form: Form, before?: LeaveTable): Promise<string> {
+export async function snapshotLeaveForm(
+  deps: FormDeps,
+  person: LeavePerson,
+  form: Form,
+  before?: LeaveTable,
+): Promise<string> {
   const content = await buildFormContent(deps, person, form)
   const keeps = before?.kind === form.kind && before.fromDay === form.fromDay
   return JSON.stringify(
@@ -105,7 +123,11 @@ export async function snapshotLeaveForm(deps: FormDeps, person: LeavePerson, for
   )
 }
 
-export async function loadLeaveFormContent(deps: FormDeps, person: LeavePerson, row: LeaveTable): ReturnType<typeof buildFormContent> {
+export async function loadLeaveFormContent(
+  deps: FormDeps,
+  person: LeavePerson,
+  row: LeaveTable,
+): ReturnType<typeof buildFormContent> {
   if (row.asSigned) return readSignedLeaveForm(row.asSigned)
   // Earlier releases stored no snapshot, so rebuild the form without the leave that was recorded after the decision.
   const wasThere = ({recordedAt}: LeaveTable) =>

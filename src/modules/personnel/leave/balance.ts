@@ -4,35 +4,36 @@
 import type {Facts} from '#core/rules'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf} from '#thai'
 import {
-  countLeaveDays,
   countLeaveCalendarDays,
+  countLeaveDays,
+  filterLeaveForSameBirth,
   firstHalfDayIndex,
+  groupAdjoiningLeave,
   type Leave,
   lastHalfDayIndex,
-  filterLeaveForSameBirth,
-  groupAdjoiningLeave,
   sumLeaveDays,
   withLeaveInterruptions,
 } from './days.ts'
 import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
-import {fiscalPeriod, findFiscalHalfYear, isIllness, type LeaveKind} from './leave.ts'
+import {findFiscalHalfYear, fiscalPeriod, isIllness, type LeaveKind} from './leave.ts'
 import {
   countLeaveDaysWithoutForms,
-  isVacationComplete,
-  isLeaveYearComplete,
-  findLastServiceBreak,
-  leavesInYear,
-  type LeavePerson,
-  findHalfYearTotal,
   countVacationWithoutForms,
-  servedElsewhereDuring,
   filterPersonLeave,
+  findHalfYearTotal,
+  findLastServiceBreak,
+  isLeaveYearComplete,
+  isVacationComplete,
+  type LeavePerson,
+  leavesInYear,
+  servedElsewhereDuring,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** The fields of a leave request that the rules need. The request may not have been stored yet. */
-export type LeaveRequest = Leave & Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
+export type LeaveRequest = Leave &
+  Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
 
 /** The leave types that have a yearly limit. */
 export const limitedLeaveKinds = ['vacation', 'sick', 'personal'] as const
@@ -48,7 +49,12 @@ export const isSickOrPersonalLeave = (kind: LeaveKind) => kind === 'sick' || kin
 
 const isEmployee = ({personnelType}: LeavePerson) => personnelType === 'พนักงานราชการ'
 
-export function sumLeaveDaysOnForms({leaves}: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): number {
+export function sumLeaveDaysOnForms(
+  {leaves}: LeavePerson,
+  kind: LeaveKind,
+  year: number,
+  {calendar}: LeaveLaw,
+): number {
   const alike = leaves.filter((leave) => toLeaveLimitKind(leave.kind) === toLeaveLimitKind(kind))
   return sumLeaveDays(alike, calendar, fiscalPeriod(year))
 }
@@ -61,10 +67,12 @@ export const isLeaveUsageKnown = (person: LeavePerson, kind: LeaveKind, year: nu
   leavesInYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
   (kind === 'vacation'
     ? isVacationComplete(person, year)
-    : isLeaveYearComplete(person, year) && (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
+    : isLeaveYearComplete(person, year) &&
+      (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
 
 export const countLeaveDaysUsed = (person: LeavePerson, kind: LeaveKind, year: number, law: LeaveLaw): number =>
-  sumLeaveDaysOnForms(person, kind, year, law) + (kind === 'vacation' ? countVacationWithoutForms(person, year, law.calendar) : 0)
+  sumLeaveDaysOnForms(person, kind, year, law) +
+  (kind === 'vacation' ? countVacationWithoutForms(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -142,7 +150,9 @@ function findAdjoiningLeave({leaves}: LeavePerson, leave: Leave, {calendar}: Lea
 
 export function countUnbrokenLeaveDays(person: LeavePerson, leave: Leave, law: LeaveLaw): number {
   const run = findAdjoiningLeave(person, leave, law)
-  return run.length > 1 ? (Math.max(...run.map(lastHalfDayIndex)) - Math.min(...run.map(firstHalfDayIndex)) + 1) / 2 : countLeaveCalendarDays(leave)
+  return run.length > 1
+    ? (Math.max(...run.map(lastHalfDayIndex)) - Math.min(...run.map(firstHalfDayIndex)) + 1) / 2
+    : countLeaveCalendarDays(leave)
 }
 
 /**
@@ -159,17 +169,26 @@ function listLeaveSharingLimit(person: LeavePerson, request: LeaveRequest, law: 
  * Builds the facts on which the rules check a leave request. `earlier` is the person with only the leave that counts
  * before this request. The yearly limits are those of the request's start date.
  */
-export function buildLeaveRequestFacts(person: LeavePerson, leave: LeaveRequest, law: LeaveLaw, earlier = person): Facts {
+export function buildLeaveRequestFacts(
+  person: LeavePerson,
+  leave: LeaveRequest,
+  law: LeaveLaw,
+  earlier = person,
+): Facts {
   const request = withLeaveInterruptions(leave, person.leaves)
   const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, returnedFrom} = request
   const leftOn = findLastServiceBreak(person)?.from
   const year = fiscalYearOf(fromDay)
   const vacation = calculateLeaveBalance(person, 'vacation', year, law)
   const days = sumLeaveDays(listLeaveSharingLimit(earlier, request, law), law.calendar)
-  const daysInYear = sumLeaveDaysOnForms(earlier, kind, year, law) + countLeaveDays(request, law.calendar, fiscalPeriod(year))
+  const daysInYear =
+    sumLeaveDaysOnForms(earlier, kind, year, law) + countLeaveDays(request, law.calendar, fiscalPeriod(year))
   const limit = toLeaveLimitKind(kind)
   // Days reported only in an agency's totals may have used up the apparent balance.
-  const spare = isSickOrPersonalLeave(limit) || limit === 'vacation' ? calculateLeaveBalance(person, limit, year, law).days - daysInYear : -1
+  const spare =
+    isSickOrPersonalLeave(limit) || limit === 'vacation'
+      ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
+      : -1
   const withoutForms = limit === 'vacation' ? countVacationWithoutForms : countLeaveDaysWithoutForms
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {

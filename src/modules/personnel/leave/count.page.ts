@@ -4,15 +4,25 @@ import type {Caller, Deps, Translate} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, loadLeaveApproverTitle} from './approver.ts'
-import {calculateLeaveBalance, buildLeaveRequestFacts, limitedLeaveKinds, toLeaveLimitKind, type LeaveRequest} from './balance.ts'
-import {countLeaveDays, type Leave, splitLeaveAtInterruptions, type LeaveSpan, withLeaveInterruptions} from './days.ts'
+import {
+  buildLeaveRequestFacts,
+  calculateLeaveBalance,
+  type LeaveRequest,
+  limitedLeaveKinds,
+  toLeaveLimitKind,
+} from './balance.ts'
+import {countLeaveDays, type Leave, type LeaveSpan, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
 import {validateLeaveRequest} from './leave.actions.ts'
 import {fiscalPeriod} from './leave.ts'
 import {countLeaveDaysWithoutForms, type LeavePerson} from './person.ts'
 
-export function formatLeaveSpan({fromDay, toDay, startsAtNoon, endsAtNoon}: LeaveSpan, lang: Lang, t: Translate): string {
+export function formatLeaveSpan(
+  {fromDay, toDay, startsAtNoon, endsAtNoon}: LeaveSpan,
+  lang: Lang,
+  t: Translate,
+): string {
   const from = formatDay(fromDay, lang, 'short')
   const to = formatDay(toDay, lang, 'short')
   const first = startsAtNoon ? t('leave.afternoonOf', {day: from}) : from
@@ -47,15 +57,22 @@ export async function buildLeavePreview(
     // Show no balance: a returning official's exemption from the waiting period counts only once the request is stored.
     if (request.returnedFrom) return []
     const {left, isWhole} = calculateLeaveBalance(person, kind, year, law)
-    const days = Math.max(0, left - countLeaveDays(withLeaveInterruptions(request, person.leaves), law.calendar, fiscalPeriod(year)))
+    const days = Math.max(
+      0,
+      left - countLeaveDays(withLeaveInterruptions(request, person.leaves), law.calendar, fiscalPeriod(year)),
+    )
     if (kind === 'vacation') return t(isWhole ? 'leave.count.left' : 'leave.count.leftAtLeast', {days})
     const more = countLeaveDaysWithoutForms(person, year, law.calendar)
     return [t('leave.count.paidLeft', {days}), ...(more > 0 ? [t('leave.notice.withoutForms', {days: more})] : [])]
   })
   const problems = validateLeaveRequest(person, request, law).map(({message}) => t(message.key, message.values))
-  const against = law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({outcome}) => outcome !== 'met')
+  const against = law
+    .results(buildLeaveRequestFacts(person, request, law), lang)
+    .filter(({outcome}) => outcome !== 'met')
   const isRefused = problems.length > 0 || against.some(({refuses}) => refuses)
-  const effects = isRefused ? [] : [...listUnpaidLeaveWarnings(person, request, law), ...listLeaveApprovalWarnings(person, request, law)]
+  const effects = isRefused
+    ? []
+    : [...listUnpaidLeaveWarnings(person, request, law), ...listLeaveApprovalWarnings(person, request, law)]
   const warnings = [
     ...effects.map(({key, values}) => t(key, values)),
     ...problems,

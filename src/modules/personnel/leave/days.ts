@@ -1,5 +1,5 @@
 // Counts leave in two ways: as consecutive calendar days, and as the days that count against a limit.
-import {type Calendar, type Day, dayNumber, daysBetween, isWorkingDay, dayFromNumber} from '#thai'
+import {type Calendar, type Day, dayFromNumber, dayNumber, daysBetween, isWorkingDay} from '#thai'
 import {isIllness, type LeaveKind} from './leave.ts'
 
 export type LeaveSpan = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
@@ -7,7 +7,14 @@ export type LeaveSpan = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtN
 export type Leave = LeaveSpan & {kind: LeaveKind; gaps?: readonly LeaveSpan[]}
 export type LeaveDateRange = {from: Day; to: Day}
 
-const kindsCountedInWorkingDays: readonly LeaveKind[] = ['vacation', 'sick', 'long-illness', 'personal', 'child-care', 'paternity']
+const kindsCountedInWorkingDays: readonly LeaveKind[] = [
+  'vacation',
+  'sick',
+  'long-illness',
+  'personal',
+  'child-care',
+  'paternity',
+]
 
 /**
  * Returns the index of a span's first half-day. Mornings and afternoons are numbered consecutively, so that a span is a
@@ -39,7 +46,14 @@ export const withLeaveInterruptions = <L extends Leave>(leave: L, all: readonly 
 const spanOfHalves = (first: number, last: number): LeaveSpan[] =>
   last < first
     ? []
-    : [{fromDay: halfDayIndexToDate(first), toDay: halfDayIndexToDate(last), startsAtNoon: first % 2, endsAtNoon: 1 - (last % 2)}]
+    : [
+        {
+          fromDay: halfDayIndexToDate(first),
+          toDay: halfDayIndexToDate(last),
+          startsAtNoon: first % 2,
+          endsAtNoon: 1 - (last % 2),
+        },
+      ]
 
 const subtractSpan = (span: LeaveSpan, gap: LeaveSpan) => [
   ...spanOfHalves(firstHalfDayIndex(span), Math.min(lastHalfDayIndex(span), firstHalfDayIndex(gap) - 1)),
@@ -49,16 +63,19 @@ const subtractSpan = (span: LeaveSpan, gap: LeaveSpan) => [
 export const splitLeaveAtInterruptions = (leave: Leave): LeaveSpan[] =>
   (leave.gaps ?? []).reduce<LeaveSpan[]>((parts, gap) => parts.flatMap((part) => subtractSpan(part, gap)), [leave])
 
-export const countLeaveCalendarDays = (span: LeaveSpan): number => (lastHalfDayIndex(span) - firstHalfDayIndex(span) + 1) / 2
+export const countLeaveCalendarDays = (span: LeaveSpan): number =>
+  (lastHalfDayIndex(span) - firstHalfDayIndex(span) + 1) / 2
 
 function hasWorkingHalf(first: number, last: number, calendar: Calendar): boolean {
-  for (let half = first; half <= last; half += 1) if (isWorkingDay(halfDayIndexToDate(half), calendar) !== false) return true
+  for (let half = first; half <= last; half += 1)
+    if (isWorkingDay(halfDayIndexToDate(half), calendar) !== false) return true
   return false
 }
 
 function workingHalves(first: number, last: number, calendar: Calendar): number {
   let count = 0
-  for (let half = first; half <= last; half += 1) if (isWorkingDay(halfDayIndexToDate(half), calendar) !== false) count += 1
+  for (let half = first; half <= last; half += 1)
+    if (isWorkingDay(halfDayIndexToDate(half), calendar) !== false) count += 1
   return count
 }
 
@@ -68,7 +85,10 @@ function workingHalves(first: number, last: number, calendar: Calendar): number 
  */
 export function countLeaveDays(leave: Leave, calendar: Calendar, within?: LeaveDateRange): number {
   if (leave.gaps?.length)
-    return splitLeaveAtInterruptions(leave).reduce((sum, part) => sum + countLeaveDays({...part, kind: leave.kind}, calendar, within), 0)
+    return splitLeaveAtInterruptions(leave).reduce(
+      (sum, part) => sum + countLeaveDays({...part, kind: leave.kind}, calendar, within),
+      0,
+    )
   const first = Math.max(firstHalfDayIndex(leave), within ? dayNumber(within.from) * 2 : -Infinity)
   const last = Math.min(lastHalfDayIndex(leave), within ? dayNumber(within.to) * 2 + 1 : Infinity)
   if (last < first) return 0
@@ -86,7 +106,8 @@ export function groupAdjoiningLeave<L extends LeaveSpan>(leaves: readonly L[], c
   const runs: L[][] = []
   for (const leave of leaves.toSorted((one, other) => firstHalfDayIndex(one) - firstHalfDayIndex(other))) {
     const before = runs.at(-1)?.at(-1)
-    if (before && !hasWorkingHalf(lastHalfDayIndex(before) + 1, firstHalfDayIndex(leave) - 1, calendar)) runs.at(-1)?.push(leave)
+    if (before && !hasWorkingHalf(lastHalfDayIndex(before) + 1, firstHalfDayIndex(leave) - 1, calendar))
+      runs.at(-1)?.push(leave)
     else runs.push([leave])
   }
   return runs

@@ -1,7 +1,13 @@
 // Describes how a leave request affects the official's pay, their other leave and their agency's totals.
 import type {Message} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {calculateLeaveBalance, isSickOrPersonalLeave, toLeaveLimitKind, type LeaveRequest, findFirstUnpaidDate} from './balance.ts'
+import {
+  calculateLeaveBalance,
+  findFirstUnpaidDate,
+  isSickOrPersonalLeave,
+  type LeaveRequest,
+  toLeaveLimitKind,
+} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, withLeaveInterruptions} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {fiscalPeriod, listFiscalHalfYears} from './leave.ts'
@@ -22,7 +28,8 @@ export function listUnpaidLeaveWarnings(person: LeavePerson, request: LeaveReque
   const kind = toLeaveLimitKind(request.kind)
   if (!isSickOrPersonalLeave(kind)) return []
   return yearsOf(request).flatMap((year) => {
-    const days = countLeaveDays(request, law.calendar, fiscalPeriod(year)) - calculateLeaveBalance(person, kind, year, law).left
+    const days =
+      countLeaveDays(request, law.calendar, fiscalPeriod(year)) - calculateLeaveBalance(person, kind, year, law).left
     return days > 0 ? {key: 'leave.count.unpaid', values: {days, year}} : []
   })
 }

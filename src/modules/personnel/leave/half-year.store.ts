@@ -9,7 +9,14 @@ import {addDays, type Calendar, type Day} from '#thai'
 import {servesElsewhere} from '../official/official-status.ts'
 import {listServiceBreaks, overlapsServiceBreak} from '../official/tenure/index.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {countLeaveDays, canCountLeaveDays, filterLeaveForSameBirth, type LeaveDateRange, groupAdjoiningLeave, sumLeaveDays} from './days.ts'
+import {
+  canCountLeaveDays,
+  countLeaveDays,
+  filterLeaveForSameBirth,
+  groupAdjoiningLeave,
+  type LeaveDateRange,
+  sumLeaveDays,
+} from './days.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
 /**
@@ -89,7 +96,8 @@ export function readFormFiguresInTotal(
   return sumLeaveFormFigures(earlier, calendar, half)
 }
 
-export const parseStatementAuthorIds = ({makerIds}: {makerIds: string | null}): string[] => readJson<string[]>(makerIds ?? '[]')
+export const parseStatementAuthorIds = ({makerIds}: {makerIds: string | null}): string[] =>
+  readJson<string[]>(makerIds ?? '[]')
 
 /** The sources of an official's half-year figures. `leaves` contains the approved leave, sorted by start date. */
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
@@ -98,7 +106,11 @@ type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefine
  * Combines forms, totals and the agency's statement into an official's half-year figures. Pages, lists and the salary
  * round all use this calculation.
  */
-export function calculateHalfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: LeaveDateRange): HalfYearLeave {
+export function calculateHalfYearLeave(
+  {leaves, total, isComplete}: Sources,
+  calendar: Calendar,
+  half: LeaveDateRange,
+): HalfYearLeave {
   const own = countHalfYearLeave(leaves, calendar, half)
   // Only forms that count against the increase make the figures known: a vacation form says nothing about sick days.
   const isKnown = (isComplete || own.days > 0) && own.isCountable
@@ -146,7 +158,11 @@ async function elsewhereDuring(db: Reader, period: LeaveDateRange): Promise<Set<
     .orderBy('id')
     .execute()
   const byOfficial = [...Map.groupBy(rows, ({officialId}) => officialId)]
-  return new Set(byOfficial.flatMap(([id, own]) => (overlapsServiceBreak(listServiceBreaks('', own, servesElsewhere), period) ? id : [])))
+  return new Set(
+    byOfficial.flatMap(([id, own]) =>
+      overlapsServiceBreak(listServiceBreaks('', own, servesElsewhere), period) ? id : [],
+    ),
+  )
 }
 
 /**
@@ -160,7 +176,9 @@ export async function loadHalfYearLeave(
 ): Promise<Map<string, HalfYearLeave>> {
   const calendar = await holidayCalendar(db)
   const directory = await loadUnitDirectoryOnDate(db)
-  const makers = new Map((await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]))
+  const makers = new Map(
+    (await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]),
+  )
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()
   async function read(ids: string[]) {

@@ -1,6 +1,6 @@
 // Selects the leave for which compliance results are stored: leave that is pending, has not ended, or breaches a rule.
 import {setImmediate} from 'node:timers/promises'
-import {type RecordBatch, type Reader, readBatch} from '#core'
+import {type Reader, type RecordBatch, readBatch} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -102,7 +102,8 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
       )
     ).values())
       for (const leave of person.leaves)
-        if (unsettledIds.has(leave.id) && law.isBreached(buildStoredLeaveFacts(person, leave, law), day)) found.add(leave.id)
+        if (unsettledIds.has(leave.id) && law.isBreached(buildStoredLeaveFacts(person, leave, law), day))
+          found.add(leave.id)
     await setImmediate()
   }
   return [...found].sort()

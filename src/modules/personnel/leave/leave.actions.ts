@@ -2,7 +2,13 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {buildOfficeAuthority} from '#services/approvals'
-import {noteSignature, type SigningPolicy, type RecordingContext, buildRecordingContext, withdrawSignatures} from '#services/from-paper'
+import {
+  buildRecordingContext,
+  noteSignature,
+  type RecordingContext,
+  type SigningPolicy,
+  withdrawSignatures,
+} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, VersionedInput} from '#web'
@@ -11,23 +17,42 @@ import {isOwnFile, listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, findUnitHeadOffice} from './approver.ts'
 import {snapshotLeaveForm} from './as-signed.ts'
-import {buildLeaveRequestFacts, type LeaveRequest, findFirstUnpaidDate} from './balance.ts'
-import {isConflictingLeave, halfDayIndexToDate, countLeaveDays, firstHalfDayIndex, canCountLeaveDays, type Leave, lastHalfDayIndex} from './days.ts'
+import {buildLeaveRequestFacts, findFirstUnpaidDate, type LeaveRequest} from './balance.ts'
+import {
+  canCountLeaveDays,
+  countLeaveDays,
+  firstHalfDayIndex,
+  halfDayIndexToDate,
+  isConflictingLeave,
+  type Leave,
+  lastHalfDayIndex,
+} from './days.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {
-  type leaveCancellationFields,
-  toLeaveColumns,
-  type leaveDecisionFields,
   type LeaveInput,
+  type leaveCancellationFields,
+  type leaveDecisionFields,
   type leaveSignatureFields,
+  toLeaveColumns,
 } from './leave.fields.ts'
 import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
 import {officialLeavePath} from './leave.ts'
-import {lockOfficialForLeave, loadLeavePeople} from './person.store.ts'
-import {findLastServiceBreak, type LeavePerson, validateLeaveWithinService, findUnitAtLeaveDecision, withoutLeave} from './person.ts'
+import {loadLeavePeople, lockOfficialForLeave} from './person.store.ts'
+import {
+  findLastServiceBreak,
+  findUnitAtLeaveDecision,
+  type LeavePerson,
+  validateLeaveWithinService,
+  withoutLeave,
+} from './person.ts'
 import type {LeaveTable} from './tables.ts'
-import {findLeaveApprovingUnit, findLeaveSignerCapacity, isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave} from './waiting.ts'
-
+import {
+  canDecideLeave,
+  findLeaveApprovingUnit,
+  findLeaveSignerCapacity,
+  hasLeavePermission,
+  isLeaveAwaitingDecision,
+} from './waiting.ts'
 
 type LeaveWithUnit = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
 
@@ -37,10 +62,15 @@ const levels = ['head', 'above', 'governor', 'department'] as const
  * Describes who may have signed a leave form: anyone with the claimed authority or a higher one. The rule on delegation
  * separately checks whether that authority was sufficient, and reports a signer recorded as having none.
  */
-export async function loadLeaveSigningAuthority(typing: RecordingContext, {officialId, unitId, approver, signedAs}: LeaveWithUnit): Promise<SigningPolicy> {
+export async function loadLeaveSigningAuthority(
+  typing: RecordingContext,
+  {officialId, unitId, approver, signedAs}: LeaveWithUnit,
+): Promise<SigningPolicy> {
   const directory = await loadUnitDirectoryOnDate(typing.db)
   const claimed = signedAs === null || signedAs === 'none' ? approver : signedAs
-  const unitIds = levels.slice(levels.indexOf(claimed)).map((approver) => findLeaveApprovingUnit({approver, unitId}, directory))
+  const unitIds = levels
+    .slice(levels.indexOf(claimed))
+    .map((approver) => findLeaveApprovingUnit({approver, unitId}, directory))
   const powers = [...new Set(unitIds)]
     .flatMap((id) => directory.get(id ?? '') ?? [])
     .map((unit) => {
@@ -65,13 +95,22 @@ type DecidedLeave = LeaveWithUnit &
  * leave type, which could reveal an illness.
  * @throws Refusal `invalid` at `field`
  */
-async function recordApproverSignature(tx: Tx, deps: Deps, leave: DecidedLeave, outcome = 'approve', field = 'decidedByName') {
+async function recordApproverSignature(
+  tx: Tx,
+  deps: Deps,
+  leave: DecidedLeave,
+  outcome = 'approve',
+  field = 'decidedByName',
+) {
   const days = (['fromDay', 'toDay', 'cancelFrom'] as const).flatMap((name) => {
     const day = leave[name]
     return day ? {label: `leave.field.${name}`, value: {key: 'paperComparison.day', values: {day}}} : []
   })
   const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
-  const unitId = findUnitAtLeaveDecision((await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
+  const unitId = findUnitAtLeaveDecision(
+    (await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!,
+    leave.decidedOn,
+  )
   const power = {...(await loadLeaveSigningAuthority(buildRecordingContext(tx, deps), {...leave, unitId})), facts}
   // The decision on a cancellation is recorded as a separate signature.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
@@ -134,7 +173,11 @@ async function buildValidatedRequest(
     ...breaches.slice(0, 1).map(({sentence}) => problemAt('to', 'leave.problem.rule', {sentence})),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const approver = await determineLeaveApprover(person, request, {...tx, directory: await loadUnitDirectoryOnDate(tx.db), law})
+  const approver = await determineLeaveApprover(person, request, {
+    ...tx,
+    directory: await loadUnitDirectoryOnDate(tx.db),
+    law,
+  })
   return {...request, approver, unpaidFrom: findFirstUnpaidDate(person, request, law)}
 }
 
@@ -159,15 +202,26 @@ export async function requestLeave(tx: Tx, deps: LeaveDeps, officialId: string, 
 type SignedLeaveInput = LeaveInput & Input<typeof leaveSignatureFields>
 
 /** Records leave that was approved on paper. The approval date is also used as the request date. */
-export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: SignedLeaveInput): Promise<string> {
+export async function recordLeave(
+  tx: Tx,
+  deps: LeaveDeps,
+  officialId: string,
+  input: SignedLeaveInput,
+): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('record', 'OfficialLeave', person)
   const {decidedOn, decidedByName, signedAs} = input
   assertNotSignedInFuture(tx, decidedOn)
-  const request = await buildValidatedRequest(tx, deps, {...person, unitId: findUnitAtLeaveDecision(person, decidedOn)}, input, {
-    askedOn: decidedOn,
-    state: 'approved',
-  })
+  const request = await buildValidatedRequest(
+    tx,
+    deps,
+    {...person, unitId: findUnitAtLeaveDecision(person, decidedOn)},
+    input,
+    {
+      askedOn: decidedOn,
+      state: 'approved',
+    },
+  )
   const approval = {
     state: 'approved',
     decidedOn,
@@ -209,12 +263,15 @@ export async function decideLeave(
   const {row, person, placed, at} = await lockLeave(tx, id, input.version)
   const isOnPaper = input.decidedOn !== null
   const directory = await loadUnitDirectoryOnDate(tx.db)
-  const allowed = isOnPaper ? hasLeavePermission(tx.ability, 'record', placed) : canDecideLeave(tx.ability, placed, directory)
+  const allowed = isOnPaper
+    ? hasLeavePermission(tx.ability, 'record', placed)
+    : canDecideLeave(tx.ability, placed, directory)
   if (!allowed) throw forbidden()
   if (!isLeaveAwaitingDecision(row)) throw conflict('leave.problem.decided')
   assertNotSignedInFuture(tx, input.decidedOn)
   const {outcome, remark} = input
-  const problems = outcome === 'approve' && row.cancelFrom === null ? validateLeaveWithinService(person, row, 'outcome') : []
+  const problems =
+    outcome === 'approve' && row.cancelFrom === null ? validateLeaveWithinService(person, row, 'outcome') : []
   if (problems.length > 0) throw invalid(problems)
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
   if (isOnPaper) await recordApproverSignature(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
@@ -242,14 +299,22 @@ export async function decideLeave(
  * Withdraws a pending leave request immediately, or requests the cancellation of approved leave, which stays valid
  * until the approver agrees.
  */
-export async function cancelLeave(tx: Tx, id: string, input: VersionedInput<typeof leaveCancellationFields>): Promise<void> {
+export async function cancelLeave(
+  tx: Tx,
+  id: string,
+  input: VersionedInput<typeof leaveCancellationFields>,
+): Promise<void> {
   const {row, placed, at} = await lockLeave(tx, id, input.version)
-  if (!hasLeavePermission(tx.ability, 'ask', placed) && !hasLeavePermission(tx.ability, 'record', placed)) throw forbidden()
+  if (!hasLeavePermission(tx.ability, 'ask', placed) && !hasLeavePermission(tx.ability, 'record', placed))
+    throw forbidden()
   const {cancelFrom, remark} = input
   if (row.state === 'waiting') return leaves.change(tx, row, {state: 'cancelled', remark}, 'withdrawn', at)
   if (row.state !== 'approved' || cancelFrom === null) throw conflict('leave.problem.notApproved')
   const cancelFromNoon = Number(input.cancelFromNoon)
-  if (cancelFrom < row.fromDay || firstHalfDayIndex({fromDay: cancelFrom, startsAtNoon: cancelFromNoon}) > lastHalfDayIndex(row))
+  if (
+    cancelFrom < row.fromDay ||
+    firstHalfDayIndex({fromDay: cancelFrom, startsAtNoon: cancelFromNoon}) > lastHalfDayIndex(row)
+  )
     throw invalidField('cancelFrom', 'leave.problem.outside', {from: row.fromDay, to: row.toDay})
   await leaves.change(tx, row, {cancelFrom, cancelFromNoon, remark}, 'cancellation-asked', at)
 }
@@ -262,7 +327,13 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
   const {row, person, at} = await lockLeave(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
-  const request = await buildValidatedRequest(tx, deps, {...person, unitId: findUnitAtLeaveDecision(person, row.decidedOn)}, input, row)
+  const request = await buildValidatedRequest(
+    tx,
+    deps,
+    {...person, unitId: findUnitAtLeaveDecision(person, row.decidedOn)},
+    input,
+    row,
+  )
   const approvedHalves = row.state === 'approved' ? await countHalfDays(tx, request) : null
   const asSigned = row.decidedOn && (await snapshotLeaveForm({...deps, db: tx.db}, person, {...row, ...request}, row))
   const changes = {...request, ...noCancellation, asSigned, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
@@ -293,7 +364,6 @@ export async function withdrawLeaveEntry(
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }
-
 
 type ScheduledLeave = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
 

@@ -3,7 +3,7 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import type {Leave} from './days.ts'
-import {leaveSignerCapacities, isIllness, type LeaveKind, leaveKinds, vacationWaitExemptions} from './leave.ts'
+import {isIllness, type LeaveKind, leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /**

@@ -8,22 +8,35 @@ import {loadTimeline} from '#services/history'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
 import {callout, optionalFact} from '#web'
 import {loadNameChangeEntries} from '../entry/entry.store.ts'
-import {getDisplayNameAsOf} from '../entry/name-borne.ts'
+import {getDisplayNameAsOf} from '../entry/name-history.ts'
 import {formatPositionName} from '../official/official.ts'
 import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
-import {loadLeaveApproverTitle, findUnitHeadOffice} from './approver.ts'
+import {findUnitHeadOffice, loadLeaveApproverTitle} from './approver.ts'
 import {formatLeaveFormDate, loadLeaveFormContent} from './as-signed.ts'
-import {toLeaveLimitKind, buildStoredLeaveFacts} from './balance.ts'
+import {buildStoredLeaveFacts, toLeaveLimitKind} from './balance.ts'
 import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
-import {countLeaveDays, countLeaveCalendarDays, canCountLeaveDays, withLeaveInterruptions} from './days.ts'
+import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {validateLeaveOverlap} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
-import {isIllness, officialLeavePath, leavePath, leavesPath} from './leave.ts'
+import {isIllness, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {loadLeavePeople} from './person.store.ts'
-import {type LeavePerson, findLeavePostingOnDate, validateLeaveWithinService, findUnitAtLeaveDecision, withoutLeave} from './person.ts'
-import {findLeaveApprovingUnit, isLeaveCancellationApprover, isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave, canSeeLeaveReason} from './waiting.ts'
+import {
+  findLeavePostingOnDate,
+  findUnitAtLeaveDecision,
+  type LeavePerson,
+  validateLeaveWithinService,
+  withoutLeave,
+} from './person.ts'
+import {
+  canDecideLeave,
+  canSeeLeaveReason,
+  findLeaveApprovingUnit,
+  hasLeavePermission,
+  isLeaveAwaitingDecision,
+  isLeaveCancellationApprover,
+} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
@@ -98,7 +111,9 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
 function warningsOf(person: LeavePerson, row: LeaveRow, law: LeaveLaw, t: Translate) {
   const others = withoutLeave(person, row.id)
   const messages = [
-    ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(({message}) => message),
+    ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(
+      ({message}) => message,
+    ),
     ...(row.state === 'waiting' ? listUnpaidLeaveWarnings(others, row, law) : []),
     ...listLeaveApprovalWarnings(others, row, law),
   ]
@@ -131,7 +146,9 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   return {
     title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
     crumbs: [...officialLeaveCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
-    lead: isActive ? `${formatLeavePeriods(split, lang, t)} · ${t('leave.count.days', counts)}` : formatLeaveSpan(row, lang, t),
+    lead: isActive
+      ? `${formatLeavePeriods(split, lang, t)} · ${t('leave.count.days', counts)}`
+      : formatLeaveSpan(row, lang, t),
     ...{id: row.id, kind: row.kind, state: row.state, fromDay: row.fromDay, toDay: row.toDay, version: row.version},
     daysCounted: counts.counted,
     daysInARow: counts.inARow,

@@ -2,7 +2,7 @@ import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
 import {readableLeave, visibleLeave} from './leave.store.ts'
-import {isIllness, officialLeavePath, leavePath} from './leave.ts'
+import {isIllness, leavePath, officialLeavePath} from './leave.ts'
 import {selectOfficialsWithReadableLeave} from './person.store.ts'
 import {hasLeavePermission} from './waiting.ts'
 
@@ -21,7 +21,10 @@ export const leaveRecords: Record<string, RecordKind> = {
     reasonField: 'reason',
     async hidesFiles({db}, ability, id) {
       const row = await visibleLeave(db, ability, id)
-      return !row || (isIllness(row.kind) && !hasLeavePermission(ability, 'ask', row) && !hasLeavePermission(ability, 'record', row))
+      return (
+        !row ||
+        (isIllness(row.kind) && !hasLeavePermission(ability, 'ask', row) && !hasLeavePermission(ability, 'record', row))
+      )
     },
     readable: (db, ability) =>
       canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
@@ -40,7 +43,8 @@ export const leaveRecords: Record<string, RecordKind> = {
     label: 'leaveTotal.one',
     messages: 'leaveTotal',
     href: officialLeavePath,
-    readable: (db, ability) => (canSome(ability, 'read', 'OfficialLeave') ? selectOfficialsWithReadableLeave(db, ability) : null),
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'OfficialLeave') ? selectOfficialsWithReadableLeave(db, ability) : null,
     names: officialNames,
   },
 }

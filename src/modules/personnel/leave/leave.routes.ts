@@ -5,6 +5,7 @@ import {signerWidget} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {fullName, type Lang} from '#thai'
 import {
+  buildFormWidgets,
   type Ctx,
   correctionReason,
   field,
@@ -19,48 +20,54 @@ import {
   show,
   translatorFor,
   wantsJson,
-  buildFormWidgets,
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {buildLeaveRequestFacts} from './balance.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
-import {countLeaveDays, countLeaveCalendarDays, canCountLeaveDays, withLeaveInterruptions} from './days.ts'
+import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
 import {
-  requestLeave,
   cancelLeave,
   correctLeave,
   decideLeave,
   loadLeaveSigningAuthority,
   recordLeave,
+  requestLeave,
   withdrawLeaveEntry,
 } from './leave.actions.ts'
 import {
-  leaveCancellationFields,
   checkLeave,
   checkOwnLeave,
-  validateLeaveDates,
-  toLeaveColumns,
+  type LeaveInput,
+  leaveCancellationFields,
   leaveCountFields,
   leaveDecisionFields,
-  toLeaveRuleColumns,
-  leaveKindFields,
-  type LeaveInput,
   leaveFields,
+  leaveKindFields,
   leaveSignatureFields,
+  toLeaveColumns,
   toLeaveFormValues,
+  toLeaveRuleColumns,
+  validateLeaveDates,
 } from './leave.fields.ts'
-import {hasPrintableLeaveForm, leaveCrumbs, leaveDocument, leavePage, leaveSignerNotes, officialLeaveCrumbs} from './leave.page.ts'
+import {
+  hasPrintableLeaveForm,
+  leaveCrumbs,
+  leaveDocument,
+  leavePage,
+  leaveSignerNotes,
+  officialLeaveCrumbs,
+} from './leave.page.ts'
 import {type LeaveRow, leaves, listUnreadLeaveRejections, visibleLeave} from './leave.store.ts'
-import {leaveCountPath, officialLeavePath, leavePath, leavesPath} from './leave.ts'
+import {leaveCountPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {leaveOverviewRoutes, requireLeavePerson} from './overview.routes.ts'
 import {loadLeavePeople} from './person.store.ts'
 import {findLastServiceBreak, withoutLeave} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
-import {isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave, canSeeLeaveReason} from './waiting.ts'
+import {canDecideLeave, canSeeLeaveReason, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
 const fields = {...leaveCountFields, ...leaveKindFields}
 
@@ -105,7 +112,12 @@ function countRoutes(router: Routes, deps: Deps): void {
       items: null,
       ...(request && person && (await buildLeavePreview(deps, caller, person, request, lang, t))),
     }
-    const form = formModel({fields: buildFormWidgets(leaveCountFields, 'leave', t).visible, submission: null}, query, problems, t)
+    const form = formModel(
+      {fields: buildFormWidgets(leaveCountFields, 'leave', t).visible, submission: null},
+      query,
+      problems,
+      t,
+    )
     const model = {...pageHead(t('leave.count.title')), daysCounted: counted, daysInARow: inARow, count, form}
     show(ctx, deps, 'personnel/leave/count', model, problems.length > 0 ? 422 : 200)
   })
@@ -133,11 +145,18 @@ async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | '
 
 type ConfirmationOptions = {lang: Lang; isApproved: boolean; except?: string}
 
-async function listWarningsToConfirm(deps: Deps, officialId: string, input: LeaveInput, {lang, isApproved, except}: ConfirmationOptions) {
+async function listWarningsToConfirm(
+  deps: Deps,
+  officialId: string,
+  input: LeaveInput,
+  {lang, isApproved, except}: ConfirmationOptions,
+) {
   const person = withoutLeave((await loadLeavePeople(deps.db, [officialId])).get(officialId)!, except)
   const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
   const law = await loadLeaveLaw(deps, deps.db)
-  const breaches = isApproved ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses) : []
+  const breaches = isApproved
+    ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses)
+    : []
   return [
     ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
     ...listLeaveApprovalWarnings(person, request, law),
@@ -174,7 +193,11 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
       return person
     },
-    fields: {...leaveFields, reason: field.textarea(500, {rows: 2, help: true, optional: true}), ...leaveSignatureFields},
+    fields: {
+      ...leaveFields,
+      reason: field.textarea(500, {rows: 2, help: true, optional: true}),
+      ...leaveSignatureFields,
+    },
     widgets: ({id, unitId}, _, ctx) => offerApprovers(deps, {officialId: id, unitId, approver: 'head'}, ctx),
     lead: ({name}) => ({name}),
     page: (person, t) => ({above: officialLeaveCrumbs(person, t), back: officialLeavePath(person.id)}),
@@ -297,7 +320,11 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
     check: checkLeave,
     questions: ({id, officialId, state}, input, ctx) =>
-      listWarningsToConfirm(deps, officialId, input, {lang: ctx.state.lang, isApproved: state === 'approved', except: id}),
+      listWarningsToConfirm(deps, officialId, input, {
+        lang: ctx.state.lang,
+        isApproved: state === 'approved',
+        except: id,
+      }),
     run: (tx, {id}, input, {version, ctx}) =>
       correctLeave(tx, {...deps, lang: ctx.state.lang}, id, {...input, version}),
   })

@@ -1,6 +1,7 @@
 import {
   type Ability,
   cachedQuery,
+  createRowPrecheck,
   type Reader,
   type RecordedEvent,
   readInBatches,
@@ -8,7 +9,6 @@ import {
   type SqlCondition,
   type Tx,
   visible,
-  createRowPrecheck,
   withEvents,
   withoutIndex,
 } from '#core'
@@ -107,7 +107,11 @@ const undecided = cachedQuery((db, {rows}: {rows: SqlCondition}) =>
 export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
 
 /** Lists the pending and approved leave of these officials in a period, by start date. Does not check permissions. */
-export async function listActiveLeave(db: Reader, officialIds: readonly string[], period: LeaveDateRange): Promise<LeaveTable[]> {
+export async function listActiveLeave(
+  db: Reader,
+  officialIds: readonly string[],
+  period: LeaveDateRange,
+): Promise<LeaveTable[]> {
   if (officialIds.length === 0) return []
   return (
     db
@@ -153,7 +157,10 @@ const affectsAllOfficials = ({subject, type}: RecordedEvent) =>
  * Lists the ids of the officials whose leave figures these events may have changed. Returns null if any official may be
  * affected.
  */
-export async function listOfficialsWithLeaveChanges(db: Reader, events: readonly RecordedEvent[]): Promise<string[] | null> {
+export async function listOfficialsWithLeaveChanges(
+  db: Reader,
+  events: readonly RecordedEvent[],
+): Promise<string[] | null> {
   if (events.some(affectsAllOfficials)) return null
   const idsOf = (name: string) => events.filter(({subject}) => subject === name).map(({subjectId}) => subjectId)
   const rows = await readInBatches(idsOf('OfficialLeave'), (batch) =>

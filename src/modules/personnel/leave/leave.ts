@@ -57,7 +57,8 @@ export function findFiscalHalfYear(day: Day): {from: Day; to: Day} {
   return {from, to: addDays(addMonths(from, 6), -1)}
 }
 
-export const listFiscalHalfYears = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear)
+export const listFiscalHalfYears = (year: number) =>
+  [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear)
 
 /** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
 export const vacationWaitExemptions = ['military', 'assignment', 'politics'] as const

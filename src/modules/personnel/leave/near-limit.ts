@@ -1,7 +1,14 @@
 // A fast pre-filter for the compliance check, so that most finished leave can be skipped without loading the official's
 // whole record.
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {countLeaveCalendarDays, firstHalfDayIndex, type Leave, lastHalfDayIndex, groupAdjoiningLeave, sumLeaveDays} from './days.ts'
+import {
+  countLeaveCalendarDays,
+  firstHalfDayIndex,
+  groupAdjoiningLeave,
+  type Leave,
+  lastHalfDayIndex,
+  sumLeaveDays,
+} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {isIllness} from './leave.ts'
 
@@ -36,7 +43,10 @@ function isNearLimit(leave: Leave, alike: Leave[], service: Service, {number, ca
   function exceedsInYear(limit: number): boolean {
     const yearStart = fiscalYearStart(fiscalYearOf(fromDay))
     const inYear = alike.filter(({toDay}) => toDay >= yearStart)
-    return inYear.reduce((sum, other) => sum + countLeaveCalendarDays(other), 0) > limit && sumLeaveDays(inYear, calendar) > limit
+    return (
+      inYear.reduce((sum, other) => sum + countLeaveCalendarDays(other), 0) > limit &&
+      sumLeaveDays(inYear, calendar) > limit
+    )
   }
   if (kind === 'vacation')
     return (

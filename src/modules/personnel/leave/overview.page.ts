@@ -4,27 +4,33 @@ import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
 import {fact, type PersonalReader, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {calculateLeaveBalance, isLeaveUsageKnown, limitedLeaveKinds, vacationLeft, calculateVacationEntitlement} from './balance.ts'
+import {
+  calculateLeaveBalance,
+  calculateVacationEntitlement,
+  isLeaveUsageKnown,
+  limitedLeaveKinds,
+  vacationLeft,
+} from './balance.ts'
 import {formatLeavePeriods} from './count.page.ts'
 import {countLeaveDays, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveTotalContradictions} from './effects.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
-import {officialLeaveCrumbs, leaveStatusBadge} from './leave.page.ts'
-import {type LeaveRow, listOfficialLeave, listApprovedLeaveOnDate} from './leave.store.ts'
+import {leaveStatusBadge, officialLeaveCrumbs} from './leave.page.ts'
+import {type LeaveRow, listApprovedLeaveOnDate, listOfficialLeave} from './leave.store.ts'
 import {
-  fiscalPeriod,
   findFiscalHalfYear,
-  listFiscalHalfYears,
-  officialLeavePath,
+  fiscalPeriod,
   leavePath,
   leavesPath,
-  officialLeaveTotalPath,
   leaveTotalsPath,
   leaveYearPath,
+  listFiscalHalfYears,
+  officialLeavePath,
+  officialLeaveTotalPath,
 } from './leave.ts'
 import {formatLeaveFigure, halfYearColumns} from './people.page.ts'
 import {loadLeavePeople} from './person.store.ts'
-import {countLeaveDaysWithoutForms, calculatePersonHalfYearLeave, type LeavePerson} from './person.ts'
+import {calculatePersonHalfYearLeave, countLeaveDaysWithoutForms, type LeavePerson} from './person.ts'
 import {listLeaveAwaitingUser} from './waiting.ts'
 
 export const canSeeOthersLeave = (ability: Ability) =>
@@ -110,7 +116,9 @@ export async function leaveOverviewPage(deps: Deps, reader: PersonalReader) {
   return {
     ...pageHead(t('leave.many')),
     ask: self && !self.hasLeft ? `${leavesPath}/new` : null,
-    own: self ? {...(await buildYearSummary(deps, self, fiscalYearOf(today), law, reader)), href: officialLeavePath(self.id)} : null,
+    own: self
+      ? {...(await buildYearSummary(deps, self, fiscalYearOf(today), law, reader)), href: officialLeavePath(self.id)}
+      : null,
     others: others || null,
   }
 }

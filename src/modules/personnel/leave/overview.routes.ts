@@ -2,12 +2,20 @@ import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {arrangeList, arrangeSheet, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, pageHead, parseQueryParams, type Routes, getPageReader, show, withQuery} from '#web'
+import {type Ctx, getPageReader, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {officialLeavePath, leavesPath, leaveYearPath} from './leave.ts'
-import {leaveTabs, leaveOverviewPage, officialLeavePage, canSeeOthersLeave, leaveYearLinks} from './overview.page.ts'
-import {parseLeavePeopleFilter, leaveAgencyOptions, loadLeavePeoplePage, buildLeavePeopleTable, leaveYearColumns, loadLeaveYearRows, buildLeaveYearSheet} from './people.page.ts'
+import {leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
+import {canSeeOthersLeave, leaveOverviewPage, leaveTabs, leaveYearLinks, officialLeavePage} from './overview.page.ts'
+import {
+  buildLeavePeopleTable,
+  buildLeaveYearSheet,
+  leaveAgencyOptions,
+  leaveYearColumns,
+  loadLeavePeoplePage,
+  loadLeaveYearRows,
+  parseLeavePeopleFilter,
+} from './people.page.ts'
 import {loadLeavePeople} from './person.store.ts'
 import type {LeavePerson} from './person.ts'
 import {leaveYearSource} from './year.source.ts'
@@ -68,7 +76,12 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get(officialLeavePath(':official'), async (ctx) => {
-    const model = await officialLeavePage(deps, await requireLeavePerson(ctx, deps), yearOf(ctx), getPageReader(ctx, deps))
+    const model = await officialLeavePage(
+      deps,
+      await requireLeavePerson(ctx, deps),
+      yearOf(ctx),
+      getPageReader(ctx, deps),
+    )
     show(ctx, deps, 'personnel/leave/person', model)
   })
 }

@@ -4,22 +4,49 @@ import type {Ability, Deps, Reader, Translate} from '#core'
 import {pluckIds} from '#lib'
 import type {Sheet} from '#services/lists'
 import {fiscalYearOf, formatNumber, fullName} from '#thai'
-import {type Ctx, formModel, listPage, type PageReader, buildPager, parseQueryParams, readPageOffset, withQuery} from '#web'
+import {
+  buildPager,
+  type Ctx,
+  formModel,
+  listPage,
+  type PageReader,
+  parseQueryParams,
+  readPageOffset,
+  withQuery,
+} from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {calculateLeaveBalance, countLeaveDaysUsed, isLeaveUsageKnown, type LimitedLeaveKind, limitedLeaveKinds, toLeaveLimitKind, calculateVacationEntitlement} from './balance.ts'
+import {
+  calculateLeaveBalance,
+  calculateVacationEntitlement,
+  countLeaveDaysUsed,
+  isLeaveUsageKnown,
+  type LimitedLeaveKind,
+  limitedLeaveKinds,
+  toLeaveLimitKind,
+} from './balance.ts'
 import {sumLeaveDays} from './days.ts'
 import type {LeaveTotalMismatch} from './half-year.store.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {fiscalPeriod, officialLeavePath} from './leave.ts'
-import {searchLeavePeople, loadLeavePeople} from './person.store.ts'
-import {countLeaveDaysWithoutForms, isLeaveYearComplete, leavesInYear, type LeavePerson, filterPersonLeave} from './person.ts'
+import {loadLeavePeople, searchLeavePeople} from './person.store.ts'
+import {
+  countLeaveDaysWithoutForms,
+  filterPersonLeave,
+  isLeaveYearComplete,
+  type LeavePerson,
+  leavesInYear,
+} from './person.ts'
 
 /**
  * Lists the open agencies for which `allows` is true, as select options. Agencies closed after the date `since` are
  * included too.
  */
-export const leaveAgencyOptions = (directory: UnitDirectory, allows: (unit: {unitId: string}) => boolean, since?: string) =>
+export const leaveAgencyOptions = (
+  directory: UnitDirectory,
+  allows: (unit: {unitId: string}) => boolean,
+  since?: string,
+) =>
   [...directory.values()]
     .filter(
       ({id, officeId, closedOn}) =>
@@ -34,7 +61,10 @@ export const parseLeavePeopleFilter = (ctx: Ctx) => {
 
 /** Loads one page of people for a leave table, plus one extra row to detect whether another page follows. */
 export const loadLeavePeoplePage = (db: Reader, ctx: Ctx) =>
-  listLeavePeople(db, ctx.state.caller.ability, parseLeavePeopleFilter(ctx), {offset: readPageOffset(ctx), limit: officialListPageSize + 1})
+  listLeavePeople(db, ctx.state.caller.ability, parseLeavePeopleFilter(ctx), {
+    offset: readPageOffset(ctx),
+    limit: officialListPageSize + 1,
+  })
 
 export async function listLeavePeople(
   db: Reader,
@@ -94,7 +124,10 @@ export function buildLeavePeopleTable(
   const place = {title: '', empty: {why: t('leave.nobody'), todo: null, action: null}}
   return {
     ...listPage(place, 'personnel.official.name', found.slice(0, officialListPageSize), cells, t),
-    pager: buildPager(offset > 0 ? at(null) : null, found.length > officialListPageSize ? at(offset + officialListPageSize) : null),
+    pager: buildPager(
+      offset > 0 ? at(null) : null,
+      found.length > officialListPageSize ? at(offset + officialListPageSize) : null,
+    ),
     search: {
       action: path,
       q: filter.q,
@@ -139,13 +172,25 @@ export async function loadLeaveYearRows(deps: Deps, rows: readonly ListedPerson[
   })
 }
 
-export function buildLeaveYearSheet(items: readonly Item<Record<string, number | null>>[], year: number, {t}: PageReader): Sheet {
-  const headings = ['personnel.official.name', 'leave.field.unit', ...leaveYearColumns.map((name) => `leave.year.${name}`)]
+export function buildLeaveYearSheet(
+  items: readonly Item<Record<string, number | null>>[],
+  year: number,
+  {t}: PageReader,
+): Sheet {
+  const headings = [
+    'personnel.official.name',
+    'leave.field.unit',
+    ...leaveYearColumns.map((name) => `leave.year.${name}`),
+  ]
   return {
     name: t('leave.year.title', {year}),
     sheet: t('leave.many'),
     headings: headings.map((key) => t(key)),
-    rows: items.map(({name, under, figures}) => [name, under, ...leaveYearColumns.map((each) => figures[each] ?? null)]),
+    rows: items.map(({name, under, figures}) => [
+      name,
+      under,
+      ...leaveYearColumns.map((each) => figures[each] ?? null),
+    ]),
     count: items.length,
     eventOf: (rows) => ({type: 'personnel.leave.exported', subject: 'OfficialLeave', subjectId: 'all', after: {rows}}),
   }

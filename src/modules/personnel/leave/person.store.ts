@@ -95,7 +95,11 @@ const statementRows = cachedQuery((db: Reader) =>
   db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']),
 )
 
-async function loadBatch(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<LeavePerson[]> {
+async function loadBatch(
+  db: Reader,
+  ids: string[],
+  completeIn: (unitId: string, id: string) => Day[],
+): Promise<LeavePerson[]> {
   const rows = await officialRows(db, {ids})
   const statuses = await statusRows(db, {ids})
   const postings = await postingRows(db, {ids})
@@ -110,7 +114,8 @@ async function loadBatch(db: Reader, ids: string[], completeIn: (unitId: string,
     personnelType: row.personnelType,
     enteredOn: row.enteredOn,
     hasLeft: row.status === leftService,
-    servingSince: listServiceBreaks(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
+    servingSince:
+      listServiceBreaks(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
     breaks: [
       ...listServiceBreaks(row.enteredOn, of(statuses, row.id)),
       ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),

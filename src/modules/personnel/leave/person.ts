@@ -4,9 +4,9 @@ import type {Database} from '#core'
 import type {Problem} from '#lib'
 import {addMonths, type Calendar, type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
-import {type ServiceBreak, overlapsServiceBreak} from '../official/tenure/index.ts'
+import {overlapsServiceBreak, type ServiceBreak} from '../official/tenure/index.ts'
 import {type Leave, type LeaveDateRange, type LeaveSpan, sumLeaveDays, withLeaveInterruptions} from './days.ts'
-import {countHalfYearLeave, calculateHalfYearLeave} from './half-year.store.ts'
+import {calculateHalfYearLeave, countHalfYearLeave} from './half-year.store.ts'
 import {listFiscalHalfYears} from './leave.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
@@ -34,7 +34,8 @@ export type LeavePerson = {
 }
 
 /** Finds the break in service that came just before the official's current service. */
-export const findLastServiceBreak = ({breaks, servingSince}: LeavePerson) => breaks.find(({backOn}) => backOn === servingSince)
+export const findLastServiceBreak = ({breaks, servingSince}: LeavePerson) =>
+  breaks.find(({backOn}) => backOn === servingSince)
 
 export const filterPersonLeave = (person: LeavePerson, keeps: (leave: LeaveTable) => boolean): LeavePerson => ({
   ...person,
@@ -63,7 +64,8 @@ export const findLeavePostingOnDate = ({postings}: LeavePerson, day: Day) =>
 export const findUnitAtLeaveDecision = (person: LeavePerson, decidedOn: Day | null): string =>
   (decidedOn && findLeavePostingOnDate(person, decidedOn)?.unitId) || person.unitId
 
-export const servedElsewhereDuring = ({elsewhere = []}: LeavePerson, period: LeaveDateRange) => overlapsServiceBreak(elsewhere, period)
+export const servedElsewhereDuring = ({elsewhere = []}: LeavePerson, period: LeaveDateRange) =>
+  overlapsServiceBreak(elsewhere, period)
 
 export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}: LeaveSpan, field: string): Problem[] {
   if (servedElsewhereDuring(person, {from: fromDay, to: toDay})) return [problemAt(field, 'leave.problem.elsewhere')]
@@ -82,7 +84,8 @@ export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}
  * Finds the posting that counts for a half-year: the posting at the start of its last month, when the salary round
  * freezes its payroll.
  */
-export const findHalfYearPosting = (person: LeavePerson, {from}: LeaveDateRange) => findLeavePostingOnDate(person, addMonths(from, 5))
+export const findHalfYearPosting = (person: LeavePerson, {from}: LeaveDateRange) =>
+  findLeavePostingOnDate(person, addMonths(from, 5))
 
 const isComplete = (person: LeavePerson, half: LeaveDateRange) =>
   !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
@@ -91,11 +94,16 @@ export const isLeaveYearComplete = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
 
-export const findHalfYearTotal = ({totals}: LeavePerson, {from}: LeaveDateRange) => totals.find(({halfYearFrom}) => halfYearFrom === from)
+export const findHalfYearTotal = ({totals}: LeavePerson, {from}: LeaveDateRange) =>
+  totals.find(({halfYearFrom}) => halfYearFrom === from)
 
 export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDateRange, calendar: Calendar) {
   const leaves = person.leaves.filter(({state}) => state === 'approved')
-  return calculateHalfYearLeave({leaves, total: findHalfYearTotal(person, half), isComplete: isComplete(person, half)}, calendar, half)
+  return calculateHalfYearLeave(
+    {leaves, total: findHalfYearTotal(person, half), isComplete: isComplete(person, half)},
+    calendar,
+    half,
+  )
 }
 
 /**

@@ -6,7 +6,7 @@ import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
 import {hasAnyLeave, loadLeaveForRuleCheck} from './judged-leave.store.ts'
 import {loadLeaveLaw} from './law.ts'
 import {leaveEventSubjects, listLeaveToRecheck} from './leave.store.ts'
-import {leaveSignerCapacities, leaveKinds, vacationWaitExemptions} from './leave.ts'
+import {leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
 import {findLeaveResolutionForm} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const

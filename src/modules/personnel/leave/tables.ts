@@ -1,5 +1,5 @@
 import type {Day} from '#thai'
-import type {LeaveApprover, LeaveSignerCapacity, LeaveKind, LeaveState} from './leave.ts'
+import type {LeaveApprover, LeaveKind, LeaveSignerCapacity, LeaveState} from './leave.ts'
 
 declare module '#core' {
   interface Database {

@@ -2,10 +2,10 @@
 
 import {z} from 'zod'
 import {type Caller, can, type Deps, hasChangedFields, type Tx} from '#core'
-import {forbidden, pluckIds, invalidField, type Message, notFound} from '#lib'
+import {forbidden, invalidField, type Message, notFound, pluckIds} from '#lib'
 import {type Column, cleanCell, type TableForm, type TableRow} from '#lib/tables'
 import {findOfficialsByName} from '#services/accounts'
-import {type ImportParameters, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {type ImportHandler, type ImportParameters, readAllRowsOrReject} from '#services/imports'
 import {holidayCalendar} from '#services/settings'
 import {arabicDigits, type Calendar, type Day, monthOf} from '#thai'
 import {field, type Input, parseFields} from '#web'
@@ -17,13 +17,25 @@ import {agencyTarget} from '../workbook/agency-target.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
 import {personColumns} from '../workbook/person-columns.ts'
 import {countLeaveDays} from './days.ts'
-import {halfDaysToDays, sumLeaveFormFigures, readFormFiguresInTotal, calculateHalfYearLeave, parseStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
-import {listActiveLeave, leaveCompletenessStatements, findLeaveTotal, leaveTotals, undecidedLeave} from './leave.store.ts'
+import {
+  calculateHalfYearLeave,
+  halfDaysToDays,
+  parseStatementAuthorIds,
+  readFormFiguresInTotal,
+  selectLeaveStatements,
+  sumLeaveFormFigures,
+} from './half-year.store.ts'
+import {
+  findLeaveTotal,
+  leaveCompletenessStatements,
+  leaveTotals,
+  listActiveLeave,
+  undecidedLeave,
+} from './leave.store.ts'
 import {findFiscalHalfYear, leaveTotalsPath} from './leave.ts'
-import {lockOfficial, loadLeavePeople} from './person.store.ts'
+import {loadLeavePeople, lockOfficial} from './person.store.ts'
 import {findHalfYearPosting} from './person.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
-
 
 const maxDaysInHalfYear = 183
 
@@ -122,7 +134,10 @@ type TotalKey = {officialId: string; halfYearFrom: Day}
  */
 async function mayRecord({db, ability}: Tx, official: {id: string; unitId: string}, halfYearFrom: Day) {
   if (can(ability, 'record', 'OfficialLeave', official)) return true
-  const posting = findHalfYearPosting((await loadLeavePeople(db, [official.id])).get(official.id)!, findFiscalHalfYear(halfYearFrom))
+  const posting = findHalfYearPosting(
+    (await loadLeavePeople(db, [official.id])).get(official.id)!,
+    findFiscalHalfYear(halfYearFrom),
+  )
   return posting !== undefined && can(ability, 'record', 'OfficialLeave', {...official, unitId: posting.unitId})
 }
 
@@ -174,7 +189,8 @@ function buildPreviewNotes(
   calendar: Calendar,
 ): Message[] {
   const half = findFiscalHalfYear(after.halfYearFrom)
-  const answerOf = (total?: LeaveTotalTable) => calculateHalfYearLeave({leaves, total, isComplete: false}, calendar, half)
+  const answerOf = (total?: LeaveTotalTable) =>
+    calculateHalfYearLeave({leaves, total, isComplete: false}, calendar, half)
   const {contradictions = [], laterForms = []} = answerOf(after)
   const open = [...contradictions, ...laterForms].map(({figure}) => figure)
   const settled = answerOf(before).laterForms?.filter(({figure}) => !open.includes(figure)) ?? []
@@ -184,7 +200,10 @@ function buildPreviewNotes(
     return was === null || was === values[figure] ? [] : {figure, was, now: values[figure] ?? '–'}
   })
   const days = (values.leaveDays ?? 0) + (values.unexcusedDays ?? 0) + (values.vacationDays ?? 0)
-  const max = countLeaveDays({kind: 'sick', fromDay: half.from, toDay: half.to, startsAtNoon: 0, endsAtNoon: 0}, calendar)
+  const max = countLeaveDays(
+    {kind: 'sick', fromDay: half.from, toDay: half.to, startsAtNoon: 0, endsAtNoon: 0},
+    calendar,
+  )
   return [
     ...replaced.map((values) => ({key: 'leaveTotal.note.replaces', values})),
     ...settled.map((values) => ({key: 'leaveTotal.note.includes', values})),
@@ -238,7 +257,11 @@ function parseRowFigures({values, written}: TableRow) {
  * without a column stay unchanged.
  * @throws Refusal `forbidden`
  */
-export async function leaveTotalsIntake(deps: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function leaveTotalsIntake(
+  deps: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const directory = await unitDirectory(deps.db)
   const units = [...directory.values()].filter(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
   const [unit] = units
@@ -305,11 +328,14 @@ export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {un
   const stated = (await selectLeaveStatements(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
   if (input.withdraw) {
     if (stated.length === 0) throw invalidField('unitId', 'leaveTotal.problem.notStated')
-    for (const row of stated) await leaveCompletenessStatements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
+    for (const row of stated)
+      await leaveCompletenessStatements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
     return
   }
   const {officialId, name} = tx.actor
-  const own = officialId ? [officialId] : pluckIds((await findOfficialsByName(tx.db, provinceId, [name])).get(name) ?? [])
+  const own = officialId
+    ? [officialId]
+    : pluckIds((await findOfficialsByName(tx.db, provinceId, [name])).get(name) ?? [])
   const addsNothing = stated.filter((row) => parseStatementAuthorIds(row).every((id) => own.includes(id)))
   const open = offices.filter((id) => !addsNothing.some(({unitId}) => unitId === id))
   if (open.length === 0) throw invalidField('unitId', 'leaveTotal.problem.stated')
@@ -323,6 +349,9 @@ export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {un
     // No one may vouch for their own figures. When a second person makes the statement too, each covers the other.
     const existing = stated.find((row) => row.unitId === unitId)
     const makerIds = JSON.stringify(existing ? parseStatementAuthorIds(existing).filter((id) => own.includes(id)) : own)
-    await leaveCompletenessStatements.put(tx, existing, {unitId, halfYearFrom, makerIds}, 'stated', {unitId, after: {halfYearFrom}})
+    await leaveCompletenessStatements.put(tx, existing, {unitId, halfYearFrom, makerIds}, 'stated', {
+      unitId,
+      after: {halfYearFrom},
+    })
   }
 }

@@ -1,29 +1,35 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, pluckIds, notFound} from '#lib'
+import {forbidden, notFound, pluckIds} from '#lib'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
 import {addMonths, fullName, isDay, yearOf} from '#thai'
-import {type Ctx, field, formGroup, pageHead, type Routes, getPageReader, withQuery} from '#web'
+import {type Ctx, field, formGroup, getPageReader, pageHead, type Routes, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveDateRange} from './days.ts'
 import {loadHalfYearLeave, parseStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
 import {findLeaveTotal} from './leave.store.ts'
-import {findFiscalHalfYear, officialLeavePath, leavesPath, leaveTotalsPath} from './leave.ts'
-import {leaveTabs, canSeeOthersLeave} from './overview.page.ts'
+import {findFiscalHalfYear, leavesPath, leaveTotalsPath, officialLeavePath} from './leave.ts'
+import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
 import {requireLeavePerson} from './overview.routes.ts'
-import {halfYearColumns as columns, parseLeavePeopleFilter, leaveAgencyOptions, loadLeavePeoplePage, buildLeavePeopleTable} from './people.page.ts'
+import {
+  buildLeavePeopleTable,
+  halfYearColumns as columns,
+  leaveAgencyOptions,
+  loadLeavePeoplePage,
+  parseLeavePeopleFilter,
+} from './people.page.ts'
 import {loadLeavePeople, selectPeopleWithTotalAndForms} from './person.store.ts'
 import {calculatePersonHalfYearLeave, findHalfYearPosting} from './person.ts'
 import {
-  isSecondFiscalHalf,
   allAgenciesOption,
-  maxLeaveTotalRows,
-  sickAndPersonalColumns,
-  saveLeaveTotal,
   declareLeaveComplete,
+  isSecondFiscalHalf,
   leaveTotalFields,
   leaveTotalsTableForm,
+  maxLeaveTotalRows,
+  saveLeaveTotal,
+  sickAndPersonalColumns,
   toLeaveTotalFormValues,
 } from './totals.actions.ts'
 
@@ -81,13 +87,16 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     return items.length > 0 ? {tone, title: t(key), text: null, items} : null
   }
   const offices = await officesFor(deps, ctx, 'read')
-  const stated = new Map((await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]))
+  const stated = new Map(
+    (await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]),
+  )
   const makers = [...(await loadLeavePeople(deps.db, [...stated.values()].flat())).values()]
   const directory = await unitDirectory(deps.db)
   function statedText({value, label}: (typeof offices)[number]) {
     const maker = makers.find(
       (each) =>
-        stated.get(value)?.includes(each.id) && directory.get(findHalfYearPosting(each, half)?.unitId ?? '')?.officeId === value,
+        stated.get(value)?.includes(each.id) &&
+        directory.get(findHalfYearPosting(each, half)?.unitId ?? '')?.officeId === value,
     )
     return maker ? t('leaveTotal.exceptMaker', {label, name: maker.name}) : label
   }
@@ -124,7 +133,9 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${base}/import/example.xlsx`, (ctx) => {
     const {from, to} = requireRecordableHalfYear(ctx)
-    const shown = leaveTotalsTableForm(from).columns.filter((each) => each.field !== 'surname' && !sickAndPersonalColumns.includes(each))
+    const shown = leaveTotalsTableForm(from).columns.filter(
+      (each) => each.field !== 'surname' && !sickAndPersonalColumns.includes(each),
+    )
     return sendExampleWorkbook(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
   })
   form('statement', {
@@ -147,7 +158,11 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
       const half = requireRecordableHalfYear(ctx)
       const person = await requireLeavePerson(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
-      const {contradictions = [], laterForms = []} = calculatePersonHalfYearLeave(person, half, await holidayCalendar(deps.db))
+      const {contradictions = [], laterForms = []} = calculatePersonHalfYearLeave(
+        person,
+        half,
+        await holidayCalendar(deps.db),
+      )
       return {...half, person, contradictions, laterForms, total: await findLeaveTotal(deps.db, person.id, half.from)}
     },
     fields: leaveTotalFields,

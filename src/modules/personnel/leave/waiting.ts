@@ -5,7 +5,7 @@ import {isSameName} from '#thai'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {leaveApproverRoles, mandateCoversLeave} from './leave.abilities.ts'
 import {findLeaveDeciderAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'
-import {type LeaveApprover, isIllness} from './leave.ts'
+import {isIllness, type LeaveApprover} from './leave.ts'
 
 type LeaveWithUnit = {officialId: string; unitId: string; approver: LeaveApprover}
 
@@ -13,14 +13,20 @@ type LeaveWithUnit = {officialId: string; unitId: string; approver: LeaveApprove
  * Finds the unit whose head approves a leave, starting from the official's unit. Returns null if the approver is
  * outside the province.
  */
-export function findLeaveApprovingUnit({approver, unitId}: Omit<LeaveWithUnit, 'officialId'>, directory: UnitDirectory): string | null {
+export function findLeaveApprovingUnit(
+  {approver, unitId}: Omit<LeaveWithUnit, 'officialId'>,
+  directory: UnitDirectory,
+): string | null {
   const office = directory.get(directory.get(unitId)?.officeId ?? '')
   if (!office || approver === 'department') return null
   return {head: office.id, above: office.reportsToId, governor: office.provinceId}[approver]
 }
 
-export const hasLeavePermission = (ability: Ability, action: 'ask' | 'record', row: {officialId: string; unitId: string}) =>
-  can(ability, action, 'OfficialLeave', {id: row.officialId, unitId: row.unitId})
+export const hasLeavePermission = (
+  ability: Ability,
+  action: 'ask' | 'record',
+  row: {officialId: string; unitId: string},
+) => can(ability, action, 'OfficialLeave', {id: row.officialId, unitId: row.unitId})
 
 /** Whether the user may decide a leave request. A higher approver may decide in place of a lower approver. */
 export const canDecideLeave = (ability: Ability, row: LeaveWithUnit, directory: UnitDirectory) =>
@@ -28,7 +34,8 @@ export const canDecideLeave = (ability: Ability, row: LeaveWithUnit, directory: 
 
 /** Finds the highest approval authority that the user has over the official, for a decision made on screen. */
 export const findLeaveSignerCapacity = (ability: Ability, row: LeaveWithUnit, directory: UnitDirectory) =>
-  (['governor', 'above', 'head'] as const).find((approver) => canDecideLeave(ability, {...row, approver}, directory)) ?? null
+  (['governor', 'above', 'head'] as const).find((approver) => canDecideLeave(ability, {...row, approver}, directory)) ??
+  null
 
 type User = Pick<Caller, 'actor' | 'ability'>
 
@@ -37,16 +44,25 @@ function isDesignatedApprover({actor, ability}: User, row: LeaveWithUnit, direct
   const own = actor.grants.filter(({role}) => leaveApproverRoles.some((it) => it === role)).map(({scopeId}) => scopeId)
   // A mandate for the governor's powers over some agencies does not make its holder the head of those agencies.
   const actedFor = actor.mandates
-    .filter((mandate) => mandateCoversLeave(mandate) && mandate.office.endsWith('governor') === (row.approver === 'governor'))
+    .filter(
+      (mandate) => mandateCoversLeave(mandate) && mandate.office.endsWith('governor') === (row.approver === 'governor'),
+    )
     .flatMap(({agencyIds}) => agencyIds)
-  return canDecideLeave(ability, row, directory) && [...own, ...actedFor].includes(findLeaveApprovingUnit(row, directory))
+  return (
+    canDecideLeave(ability, row, directory) && [...own, ...actedFor].includes(findLeaveApprovingUnit(row, directory))
+  )
 }
 
 /**
  * Whether the user may see the reason for a leave. Among approvers, a health reason is shown only to the designated
  * approver while the request is pending, and afterwards to the person who decided it.
  */
-export async function canSeeLeaveReason(db: Reader, caller: User, row: LeaveRow, directory: UnitDirectory): Promise<boolean> {
+export async function canSeeLeaveReason(
+  db: Reader,
+  caller: User,
+  row: LeaveRow,
+  directory: UnitDirectory,
+): Promise<boolean> {
   const {actor, ability} = caller
   if (hasLeavePermission(ability, 'ask', row) || hasLeavePermission(ability, 'record', row)) return true
   if (!canDecideLeave(ability, row, directory)) return false
@@ -73,5 +89,7 @@ export async function listLeaveAwaitingUser(db: Reader, {actor, ability}: User):
   const rows = await undecidedLeave(db, ability)
   if (rows.length === 0) return []
   const directory = await unitDirectory(db)
-  return rows.filter((row) => hasLeavePermission(ability, 'record', row) || isDesignatedApprover({actor, ability}, row, directory))
+  return rows.filter(
+    (row) => hasLeavePermission(ability, 'record', row) || isDesignatedApprover({actor, ability}, row, directory),
+  )
 }

@@ -4,7 +4,14 @@ import type {ListColumn, ListSource} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {parseLeavePeopleFilter, type ListedPerson, listLeavePeople, leaveYearColumns, type calculateLeaveYearFigures, loadLeaveYearRows} from './people.page.ts'
+import {
+  type calculateLeaveYearFigures,
+  type ListedPerson,
+  leaveYearColumns,
+  listLeavePeople,
+  loadLeaveYearRows,
+  parseLeavePeopleFilter,
+} from './people.page.ts'
 
 /**
  * A row of the yearly leave table. `figures` is calculated only when the table is sorted or summed by a leave figure.

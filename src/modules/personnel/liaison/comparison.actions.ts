@@ -1,18 +1,24 @@
 import {type Caller, can, canSome, type Deps, insertMany, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, type Keys, newId, seal} from '#lib'
 import {formatRowPositions, type ParsedTable} from '#lib/tables'
-import {type ImportParameters, deleteUploadedFile, type ImportHandler, type UploadReference} from '#services/imports'
+import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {fullName} from '#thai'
 import {withEducation} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {isDepartedStatus, leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
-import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import type {TableField} from '../workbook/officials-form.ts'
-import {toImportUnits} from '../workbook/unit-words.ts'
+import {toImportUnits} from '../workbook/unit-vocabulary.ts'
 import {dropDifferences, editableOfficials, hasDecidedDifferences} from './comparison.store.ts'
-import {comparedFields, listExportDifferences, comparisonTableForm, parseExternalOfficialRow, type ExternalOfficialRow} from './comparison.ts'
+import {
+  comparedFields,
+  comparisonTableForm,
+  type ExternalOfficialRow,
+  listExportDifferences,
+  parseExternalOfficialRow,
+} from './comparison.ts'
 import {comparisonPath, comparisons, comparisonsPath} from './liaison.ts'
 import type {ComparisonDifference} from './tables.ts'
 
@@ -22,7 +28,11 @@ export const differenceEncryptionPurpose = 'difference.person'
  * Builds the upload handler that compares a DPIS or SEIS export with the register. It changes no personnel file.
  * @throws Refusal `forbidden`
  */
-export async function comparisonIntake(deps: Deps, {actor, ability}: Caller, about: ImportParameters): Promise<ImportHandler<TableField>> {
+export async function comparisonIntake(
+  deps: Deps,
+  {actor, ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler<TableField>> {
   if (!canSome(ability, 'edit', 'Comparison')) throw forbidden()
   const office = await findUploaderOffice(deps.db, actor)
   const units = toImportUnits(await allUnits(deps.db), (unitId) => can(ability, 'edit', 'Comparison', {unitId}))
@@ -42,9 +52,16 @@ type ComparisonHeader = {unitId: string; system: string; covers: string}
 type NewDifference = Pick<ComparisonDifference, 'name' | 'about'> & Partial<ComparisonDifference>
 
 const identifyOfficial = (row: OfficialRow) => ({officialId: row.id, unitId: row.unitId, name: fullName(row)})
-const formatExportedName = ({values: {title = '', firstName = '', surname = ''}}: ExternalOfficialRow) => fullName({title, firstName, surname})
+const formatExportedName = ({values: {title = '', firstName = '', surname = ''}}: ExternalOfficialRow) =>
+  fullName({title, firstName, surname})
 
-async function compare(tx: Tx, keys: Keys, head: ComparisonHeader, {id, name, again}: UploadReference, table: ParsedTable<TableField>) {
+async function compare(
+  tx: Tx,
+  keys: Keys,
+  head: ComparisonHeader,
+  {id, name, again}: UploadReference,
+  table: ParsedTable<TableField>,
+) {
   const before = again ? await clearUndecidedComparison(tx, id) : null
   const directory = await loadUnitDirectoryOnDate(tx.db)
   const registered = await withEducation(tx.db, await editableOfficials(tx.db, tx.ability))
@@ -57,7 +74,12 @@ async function compare(tx: Tx, keys: Keys, head: ComparisonHeader, {id, name, ag
     const {place, problems, values, nationalId} = theirs
     const who = ours ? identifyOfficial(ours) : {name: formatExportedName(theirs)}
     const messages = problems.map(({column, problem, hint}) => ({column, message: problem, hint}))
-    const unread: NewDifference = {...who, about: 'unread', ours: formatRowPositions([place], table.reading.sheets), state: 'unread'}
+    const unread: NewDifference = {
+      ...who,
+      about: 'unread',
+      ours: formatRowPositions([place], table.reading.sheets),
+      state: 'unread',
+    }
     const found = messages.length > 0 ? [{...unread, theirs: JSON.stringify(messages)}] : []
     if (!theirs.sound) return found
     if (ours) return [...found, ...listExportDifferences(ours, values, directory).map((each) => ({...who, ...each}))]
@@ -67,7 +89,10 @@ async function compare(tx: Tx, keys: Keys, head: ComparisonHeader, {id, name, ag
     return [...found, {...who, ...there, about: 'onlyThere', personSealed}]
   })
   const here = listMissingFromExport(registered, read, head.covers, directory)
-  const found = [...byRow.flat(), ...here.map((row) => ({...identifyOfficial(row), about: 'onlyHere', ours: row.positionTitle}))]
+  const found = [
+    ...byRow.flat(),
+    ...here.map((row) => ({...identifyOfficial(row), about: 'onlyHere', ours: row.positionTitle})),
+  ]
   const counted = {
     people: read.length,
     alike: byRow.filter((some, at) => some.length === 0 && read[at]?.ours).length,

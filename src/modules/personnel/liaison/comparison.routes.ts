@@ -1,48 +1,51 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, readJson} from '#lib'
-import {buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField} from '#services/imports'
+import {buildImportFormOptions, buildImportPanel, findUploadedTable, tableUploadField} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
 import {
   type Ctx,
-  validateRowSelection,
   confirmButton,
   field,
   formGroup,
   type Input,
   loadById,
-  plainOptions,
   parseQueryParams,
+  plainOptions,
   type Routes,
   readPageOffset,
   type ShownForm,
   tickFields,
   tickPage,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
   translatorFor,
+  validateRowSelection,
   withdrawalForm,
 } from '#web'
 import {choice, problemAt} from '#web/fields'
-import {unusualConfirmationFields, hideUnneededConfirmation} from '../official/unusual.ts'
+import {hideUnneededConfirmation, unusualConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
-import {countDifferences, selectDifferences, countOpenDifferences} from './comparison.store.ts'
+import {countDifferences, countOpenDifferences, selectDifferences} from './comparison.store.ts'
 import {comparedFields, maxComparedRows} from './comparison.ts'
 import {decideDifferences} from './difference.actions.ts'
-import {formatLiaisonByline, differenceRow} from './difference.page.ts'
+import {differenceRow, formatLiaisonByline} from './difference.page.ts'
 import {
   comparisonPath,
+  comparisonScopes,
   comparisons,
   comparisonsPath,
-  comparisonScopes,
+  externalPersonnelSystems,
   liaisonCrumb,
   liaisonSectionHeader,
-  externalPersonnelSystems,
 } from './liaison.ts'
 
 const uploadFields = {
-  system: field.custom({kind: 'radios', options: plainOptions(externalPersonnelSystems)}, choice(externalPersonnelSystems)),
+  system: field.custom(
+    {kind: 'radios', options: plainOptions(externalPersonnelSystems)},
+    choice(externalPersonnelSystems),
+  ),
   covers: field.radios(comparisonScopes, 'comparison.covers'),
   file: tableUploadField('listed.file', maxComparedRows),
 }
@@ -72,7 +75,10 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       verb: t('comparison.send'),
     }),
     check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
-    ...buildImportFormOptions(deps, 'comparison', (_, {system, covers}: Input<typeof uploadFields>) => ({system, covers})),
+    ...buildImportFormOptions(deps, 'comparison', (_, {system, covers}: Input<typeof uploadFields>) => ({
+      system,
+      covers,
+    })),
   })
   form('decide', {
     path: comparisonPath(':id'),
@@ -88,7 +94,10 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     check: validateRowSelection,
     run: async (tx, {id}, input, {ctx}) => ({
       right: input.right,
-      count: await decideDifferences(tx, deps.keys, id, readRequest(ctx).about, {...input, ticks: toRowSelection(input)}),
+      count: await decideDifferences(tx, deps.keys, id, readRequest(ctx).about, {
+        ...input,
+        ticks: toRowSelection(input),
+      }),
     }),
     redirect: (_, {id}, ctx) => viewPath(id, 'open', readRequest(ctx).about),
     flash: ({right, count}) => ({key: `comparison.said.${right}`, values: {count}}),
@@ -125,7 +134,11 @@ const comparisonList = (deps: Deps) =>
       const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
       const open = await countOpenDifferences(deps.db, ability)
       return rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
-        ...{href: comparisonPath(id), name: fileName, under: formatLiaisonByline(recordedByName, bangkokDay(recordedAt), t)},
+        ...{
+          href: comparisonPath(id),
+          name: fileName,
+          under: formatLiaisonByline(recordedByName, bangkokDay(recordedAt), t),
+        },
         ...{system, people, open: open.get(id) ?? 0},
       }))
     },
@@ -144,7 +157,10 @@ const differenceTypes = [...comparedFields, 'onlyHere', 'onlyThere']
 
 function readRequest(ctx: Ctx) {
   const {view, about} = parseQueryParams(ctx)
-  return {state: states.find((each) => each === view) ?? 'open', about: differenceTypes.find((each) => each === about) ?? null}
+  return {
+    state: states.find((each) => each === view) ?? 'open',
+    about: differenceTypes.find((each) => each === about) ?? null,
+  }
 }
 
 const viewPath = (id: string, state: string, about: string | null = null) =>
@@ -179,8 +195,8 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     current,
   })
   const ofStates = states.map((each) => tab(`comparison.state.${each}`, each, null, each === state))
-  const ofFields = [null, ...differenceTypes.filter((each) => each === about || among(state, each).length > 0)].map((each) =>
-    tab(each ? `comparison.about.${each}` : 'comparison.allFields', state, each, each === about),
+  const ofFields = [null, ...differenceTypes.filter((each) => each === about || among(state, each).length > 0)].map(
+    (each) => tab(each ? `comparison.about.${each}` : 'comparison.allFields', state, each, each === about),
   )
   const isUntouched = counts.every((each) => each.state === 'open' || each.state === 'unread')
   const fields = readJson<string[]>(compared)

@@ -94,7 +94,11 @@ export const dropDifferences = (db: Writer, comparisonId: string) =>
  * Sets the status of differences, skipping any whose status has changed since they were read.
  * @returns the number of rows updated
  */
-export async function updateDifferenceStates(tx: Tx, rows: ComparisonDifference[], state: ComparisonDifference['state']): Promise<number> {
+export async function updateDifferenceStates(
+  tx: Tx,
+  rows: ComparisonDifference[],
+  state: ComparisonDifference['state'],
+): Promise<number> {
   let count = 0
   await inBatches(rows, async (batch) => {
     const done = await tx.db

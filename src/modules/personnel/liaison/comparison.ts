@@ -3,15 +3,15 @@
 import {formatCellAsText} from '#lib/sheets'
 import {type CellProblem, isBlankOrDash, type TableForm, type TableRow} from '#lib/tables'
 import {type Day, plainNumber, readNationalId, sameText} from '#thai'
-import {readOfficialField, type OfficialRow} from '../official/official-row.ts'
+import {type OfficialRow, readOfficialField} from '../official/official-row.ts'
 import {typeOfLevel} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
 import {alternativePersonnelHeadings, officialsForm, type TableField} from '../workbook/officials-form.ts'
-import {mayHaveLevel} from '../workbook/position-words.ts'
-import {validCell, type CellParseResult} from '../workbook/read-cell.ts'
+import {mayHaveLevel} from '../workbook/position-vocabulary.ts'
+import {type CellParseResult, validCell} from '../workbook/read-cell.ts'
 import {readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
-import {readLevelCell, readSalaryCell, readPositionTypeCell} from '../workbook/read-position.ts'
+import {readLevelCell, readPositionTypeCell, readSalaryCell} from '../workbook/read-position.ts'
 import {rowCells} from '../workbook/row-cells.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
 
@@ -39,13 +39,17 @@ export const comparedFields = [
 ] as const
 export type ComparedField = (typeof comparedFields)[number]
 
-export const isComparedField = (about: string): about is ComparedField => comparedFields.some((field) => field === about)
+export const isComparedField = (about: string): about is ComparedField =>
+  comparedFields.some((field) => field === about)
 
 /**
  * The headings of an export's status column. DPIS exports status codes, whose meaning the user is asked once. `สถานภาพ`
  * is excluded because in DPIS it means marital status.
  */
-const statusHeadings = {perhaps: /^perstatus$/, also: alternativePersonnelHeadings.status.filter((heading) => heading !== 'สถานภาพ')}
+const statusHeadings = {
+  perhaps: /^perstatus$/,
+  also: alternativePersonnelHeadings.status.filter((heading) => heading !== 'สถานภาพ'),
+}
 
 /**
  * Defines the columns of a DPIS or SEIS export. They follow the personnel workbook, but only the national ID is
@@ -58,7 +62,11 @@ export function comparisonTableForm(units: readonly ImportUnit[], today: Day): T
     mostRows: maxComparedRows,
     columns: columns
       .filter(({field}) => field !== 'phone' && field !== 'email')
-      .map((column) => ({...column, needed: column.field === 'nationalId', ...(column.field === 'status' && statusHeadings)})),
+      .map((column) => ({
+        ...column,
+        needed: column.field === 'nationalId',
+        ...(column.field === 'status' && statusHeadings),
+      })),
   }
 }
 
@@ -69,11 +77,20 @@ export type ComparedValues = Partial<Record<ComparedField, string>>
  * A parsed row of a DPIS or SEIS export. `values` omits missing and unreadable cells. A row that is not `sound`, for
  * example with an invalid national ID, is not compared.
  */
-export type ExternalOfficialRow = {place: number; nationalId: string | null; sound: boolean; values: ComparedValues; problems: CellProblem[]}
+export type ExternalOfficialRow = {
+  place: number
+  nationalId: string | null
+  sound: boolean
+  values: ComparedValues
+  problems: CellProblem[]
+}
 
 export function parseExternalOfficialRow(row: TableRow<TableField>): ExternalOfficialRow {
   const {cell, has, take, problems} = rowCells(row)
-  const of = (field: PersonnelColumnField, read: (text: string) => CellParseResult<string | number | null> = validCell) => {
+  const of = (
+    field: PersonnelColumnField,
+    read: (text: string) => CellParseResult<string | number | null> = validCell,
+  ) => {
     const value = has(field) ? take(field, isBlankOrDash(cell(field)) ? validCell('') : read(cell(field))) : undefined
     return value === undefined ? undefined : String(value ?? '')
   }
@@ -123,7 +140,12 @@ export const readComparedRegisterValue = (row: OfficialRow, field: ComparedField
  * Whether the register's value (`ours`) matches the export's (`theirs`). An office matches any group within it, and a
  * level without a position type, such as ต้น, matches any type.
  */
-export function matchesExternalValue(field: ComparedField, ours: string, theirs: string, directory: UnitDirectory): boolean {
+export function matchesExternalValue(
+  field: ComparedField,
+  ours: string,
+  theirs: string,
+  directory: UnitDirectory,
+): boolean {
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
   if (field === 'positionNumber') return plainNumber(ours) === theirs

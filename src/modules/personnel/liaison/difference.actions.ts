@@ -3,12 +3,12 @@
 import {insertMany, type Reader, type Tx, translator} from '#core'
 import {
   conflict,
-  pluckIds,
   invalid,
   invalidField,
   type Keys,
   orNotFound,
   type Problem,
+  pluckIds,
   Refusal,
   readJson,
   unseal,
@@ -26,11 +26,11 @@ import {unusualConfirmationField} from '../official/unusual.ts'
 import {listOrderLines, orders} from '../order/order.store.ts'
 import {grantsMandate} from '../order/order.ts'
 import type {OrderLineTable, OrderTable} from '../order/tables.ts'
-import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {differenceEncryptionPurpose} from './comparison.actions.ts'
-import {selectDifferences, updateDifferenceStates, type DifferenceFilter} from './comparison.store.ts'
-import {matchesExternalValue, isComparedField, readComparedRegisterValue, type ComparedValues} from './comparison.ts'
-import {deleteExternalEntryMarks, selectExternalEntryMarks, listOrdersForExternalEntry} from './keying.store.ts'
+import {type DifferenceFilter, selectDifferences, updateDifferenceStates} from './comparison.store.ts'
+import {type ComparedValues, isComparedField, matchesExternalValue, readComparedRegisterValue} from './comparison.ts'
+import {deleteExternalEntryMarks, listOrdersForExternalEntry, selectExternalEntryMarks} from './keying.store.ts'
 import {comparisons} from './liaison.ts'
 import type {ComparisonDifference, ExternalEntryMark} from './tables.ts'
 
@@ -68,7 +68,11 @@ export async function toggleDifferencesEntered(tx: Tx, from: 'toKey' | 'keyed', 
   return rows.length
 }
 
-async function changeDifferenceStates(tx: Tx, rows: ComparisonDifference[], state: ComparisonDifference['state']): Promise<void> {
+async function changeDifferenceStates(
+  tx: Tx,
+  rows: ComparisonDifference[],
+  state: ComparisonDifference['state'],
+): Promise<void> {
   if ((await updateDifferenceStates(tx, rows, state)) !== rows.length) throw conflict('list.tickChanged')
   for (const {comparisonId: id, unitId, name, about, state: was} of rows)
     comparisons.tell(tx, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
@@ -76,11 +80,18 @@ async function changeDifferenceStates(tx: Tx, rows: ComparisonDifference[], stat
 
 type Source = {system: string; fileName: string}
 
-async function applyExportValues(tx: Tx, keys: Keys, rows: ComparisonDifference[], decision: Decision, {system, fileName}: Source) {
+async function applyExportValues(
+  tx: Tx,
+  keys: Keys,
+  rows: ComparisonDifference[],
+  decision: Decision,
+  {system, fileName}: Source,
+) {
   const {since} = decision
   const confirming = {[unusualConfirmationField]: String(decision[unusualConfirmationField])}
   const people = [...Map.groupBy(rows, (row) => row.officialId ?? row.id).values()]
-  if (people.length > maxCorrectedFiles) throw invalidField('right', 'comparison.problem.tooMany', {most: maxCorrectedFiles})
+  if (people.length > maxCorrectedFiles)
+    throw invalidField('right', 'comparison.problem.tooMany', {most: maxCorrectedFiles})
   if (since === null && rows.some(({about}) => about === 'onlyHere'))
     throw invalidField('since', 'comparison.problem.leftOn')
   const how = {
@@ -94,7 +105,9 @@ async function applyExportValues(tx: Tx, keys: Keys, rows: ComparisonDifference[
   for (const some of people) {
     const [first] = some as [ComparisonDifference]
     try {
-      await (first.about === 'onlyThere' ? addOfficialFromExport(tx, keys, first, confirming) : correctOfficialFromExport(tx, keys, some, how))
+      await (first.about === 'onlyThere'
+        ? addOfficialFromExport(tx, keys, first, confirming)
+        : correctOfficialFromExport(tx, keys, some, how))
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       problems.push(...describeRefusal(first, error))
@@ -130,7 +143,12 @@ function toFormBody({positionLevel, salary, ...values}: ComparedValues): Officia
   }
 }
 
-async function addOfficialFromExport(tx: Tx, keys: Keys, {personSealed}: ComparisonDifference, confirming: OfficialFormBody): Promise<void> {
+async function addOfficialFromExport(
+  tx: Tx,
+  keys: Keys,
+  {personSealed}: ComparisonDifference,
+  confirming: OfficialFormBody,
+): Promise<void> {
   const values = decryptPerson(keys, personSealed ?? '')
   const known = await findOfficialByNationalId(tx.db, keys, values.nationalId)
   if (known && (await visibleOfficial(tx.db, tx.ability, known.id))) return
@@ -147,7 +165,12 @@ function decryptPerson(keys: Keys, sealed: string): ComparedValues & {nationalId
 
 type CorrectionOptions = {since: Day | null; confirming: OfficialFormBody; reason: string; units: UnitDirectory}
 
-async function correctOfficialFromExport(tx: Tx, keys: Keys, some: ComparisonDifference[], {since, confirming, reason, units}: CorrectionOptions): Promise<void> {
+async function correctOfficialFromExport(
+  tx: Tx,
+  keys: Keys,
+  some: ComparisonDifference[],
+  {since, confirming, reason, units}: CorrectionOptions,
+): Promise<void> {
   const stored = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, some[0]?.officialId ?? ''))
   const [row = stored] = await withEducation(tx.db, [stored])
   const values: ComparedValues = {}
@@ -158,7 +181,12 @@ async function correctOfficialFromExport(tx: Tx, keys: Keys, some: ComparisonDif
     else values[about] = theirs ?? ''
   }
   if (Object.keys(values).length === 0) return
-  const body: OfficialFormBody = {...(toOfficialFormValues(row, 'th') as OfficialFormBody), ...toFormBody(values), version: String(row.version), reason}
+  const body: OfficialFormBody = {
+    ...(toOfficialFormValues(row, 'th') as OfficialFormBody),
+    ...toFormBody(values),
+    version: String(row.version),
+    reason,
+  }
   for (const kind of datedKinds.filter((each) => fieldsByDatedKind[each].some((field) => field in values)))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
@@ -170,7 +198,10 @@ async function correctOfficialFromExport(tx: Tx, keys: Keys, some: ComparisonDif
  */
 type LineToEnter = {id: string; officialId: string; line: OrderLineTable | null; tick: ExternalEntryMark | null}
 
-export async function listOrderLinesForExternalEntry(db: Reader, order: OrderTable): Promise<Record<'toKey' | 'keyed', LineToEnter[]>> {
+export async function listOrderLinesForExternalEntry(
+  db: Reader,
+  order: OrderTable,
+): Promise<Record<'toKey' | 'keyed', LineToEnter[]>> {
   const ticks = new Map((await selectExternalEntryMarks(db, order.id)).map((tick) => [tick.id, tick]))
   const lines = (await listOrderLines(db, order.id)).filter(
     ({id, action}) => !grantsMandate(action) && (order.state === 'applied' || ticks.get(id)?.stale === 0),
@@ -188,7 +219,12 @@ export async function listOrderLinesForExternalEntry(db: Reader, order: OrderTab
  * applies to all entries.
  * @returns the number of entries changed
  */
-export async function toggleOrderLinesEntered(tx: Tx, id: string, from: 'toKey' | 'keyed', ticks?: RowSelection): Promise<number> {
+export async function toggleOrderLinesEntered(
+  tx: Tx,
+  id: string,
+  from: 'toKey' | 'keyed',
+  ticks?: RowSelection,
+): Promise<number> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   const listed = (await listOrderLinesForExternalEntry(tx.db, order))[from]
   const rows = ticks ? requireSelectedRows(listed, ticks) : listed
@@ -215,6 +251,7 @@ export async function toggleOrderLinesEntered(tx: Tx, id: string, from: 'toKey' 
  */
 export async function markOrdersEntered(tx: Tx, ticks: RowSelection): Promise<number> {
   let count = 0
-  for (const {id} of requireSelectedRows(await listOrdersForExternalEntry(tx.db, tx.ability), ticks)) count += await toggleOrderLinesEntered(tx, id, 'toKey')
+  for (const {id} of requireSelectedRows(await listOrdersForExternalEntry(tx.db, tx.ability), ticks))
+    count += await toggleOrderLinesEntered(tx, id, 'toKey')
   return count
 }

@@ -5,7 +5,7 @@ import {type ColumnProblem, formatColumnProblem} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import type {TickRow} from '#web'
 import {formatPositionLevel, officialPath} from '../official/official.ts'
-import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import type {ComparisonDifference} from './tables.ts'
 
 export type LiaisonDisplayContext = {directory: UnitDirectory; lang: Lang; t: Translate}

@@ -5,7 +5,6 @@ import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
   type Ctx,
-  validateRowSelection,
   formGroup,
   parseQueryParams,
   type Routes,
@@ -13,25 +12,37 @@ import {
   type ShownForm,
   tickFields,
   tickPage,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
   translatorFor,
+  validateRowSelection,
 } from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
-import {orderPath, statusAfterOrderAction, formatOrderNumber} from '../order/order.ts'
+import {formatOrderNumber, orderPath, statusAfterOrderAction} from '../order/order.ts'
 import {formatNewPosition} from '../order/paper/paper.text.ts'
-import {formatOrderKind, findReinstatementIds} from '../order/reinstatement.ts'
+import {findReinstatementIds, formatOrderKind} from '../order/reinstatement.ts'
 import {renewalText} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {countDifferences, selectDifferences, selectComparisonSystems} from './comparison.store.ts'
+import {countDifferences, selectComparisonSystems, selectDifferences} from './comparison.store.ts'
 import {isComparedField, readComparedRegisterValue} from './comparison.ts'
-import {toggleDifferencesEntered, listOrderLinesForExternalEntry, toggleOrderLinesEntered, markOrdersEntered} from './difference.actions.ts'
-import {formatLiaisonByline, differenceRow, type LiaisonDisplayContext} from './difference.page.ts'
-import {selectExternallyEnteredOrders, listOrdersForExternalEntry} from './keying.store.ts'
-import {differencesExternalEntryPath, orderExternalEntryPath, externalEntryPath, liaisonCrumb, liaisonSectionHeader} from './liaison.ts'
+import {
+  listOrderLinesForExternalEntry,
+  markOrdersEntered,
+  toggleDifferencesEntered,
+  toggleOrderLinesEntered,
+} from './difference.actions.ts'
+import {differenceRow, formatLiaisonByline, type LiaisonDisplayContext} from './difference.page.ts'
+import {listOrdersForExternalEntry, selectExternallyEnteredOrders} from './keying.store.ts'
+import {
+  differencesExternalEntryPath,
+  externalEntryPath,
+  liaisonCrumb,
+  liaisonSectionHeader,
+  orderExternalEntryPath,
+} from './liaison.ts'
 
 const views = ['toKey', 'keyed'] as const
 type View = (typeof views)[number]
@@ -121,7 +132,12 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   return tickPage(place, items, before, shown, t)
 }
 
-const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: LiaisonDisplayContext) =>
+const lineText = (
+  line: OrderLineTable,
+  row: OfficialRow | undefined,
+  seesPay: boolean,
+  {directory, t}: LiaisonDisplayContext,
+) =>
   [
     formatNewPosition(line, row ?? {}),
     line.toPositionNumber && t('order.changeOf.post', {number: line.toPositionNumber}),
@@ -220,7 +236,10 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       isNow && isComparedField(row.about) ? {...row, ours: readComparedRegisterValue(file, row.about)} : row,
       locale,
     )
-    return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', formatLiaisonByline(row.settledByName, row.settledOn, t)]}
+    return {
+      ...who,
+      cells: [...cells, systems.get(row.comparisonId) ?? '', formatLiaisonByline(row.settledByName, row.settledOn, t)],
+    }
   })
   return tickPage(place, items, before, shown, t)
 }

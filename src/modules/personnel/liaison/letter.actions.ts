@@ -44,7 +44,11 @@ async function provinceOf({db, actor}: UserContext, row: CommissionLetter | null
  * Validates the dates of a Civil Service Commission letter and checks that it is not a duplicate. `row` is null for a
  * new letter.
  */
-export async function validateCommissionLetter(writer: UserContext, row: CommissionLetter | null, input: Partial<Input<typeof commissionLetterFields>>) {
+export async function validateCommissionLetter(
+  writer: UserContext,
+  row: CommissionLetter | null,
+  input: Partial<Input<typeof commissionLetterFields>>,
+) {
   const {number = '', datedOn, dueOn} = input
   const others = await commissionLetters
     .all(writer.db, writer.ability)
@@ -88,7 +92,11 @@ export async function saveCommissionLetter(
 }
 
 /** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict */
-export async function answerCommissionLetter(tx: Tx, id: string, {files, version, ...input}: VersionedInput<typeof commissionAnswerFields>) {
+export async function answerCommissionLetter(
+  tx: Tx,
+  id: string,
+  {files, version, ...input}: VersionedInput<typeof commissionAnswerFields>,
+) {
   const row = await commissionLetters.lockForUpdate(tx, id, 'edit', version)
   await commissionLetters.change(tx, row, input, 'answered')
   await attachUploads(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})

@@ -7,15 +7,21 @@ import {type Day, formatDay} from '#thai'
 import {type Ctx, fact, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {formatLiaisonByline} from './difference.page.ts'
 import {
-  commissionAnswerFields,
   answerCommissionLetter,
-  validateCommissionAnswer,
-  validateCommissionLetter,
+  commissionAnswerFields,
   commissionLetterFields,
   commissionLetterWithdrawal,
   saveCommissionLetter,
+  validateCommissionAnswer,
+  validateCommissionLetter,
 } from './letter.actions.ts'
-import {commissionLetterPath, commissionLetters, commissionLettersPath, liaisonCrumb, liaisonSectionHeader} from './liaison.ts'
+import {
+  commissionLetterPath,
+  commissionLetters,
+  commissionLettersPath,
+  liaisonCrumb,
+  liaisonSectionHeader,
+} from './liaison.ts'
 import type {CommissionLetter} from './tables.ts'
 
 type Step = 'new' | 'change' | 'answer' | 'withdrawal'
@@ -102,7 +108,11 @@ const letterList = (deps: Deps) =>
     lead: 'commissionLetter.listLead',
     allows: (ability) => canSome(ability, 'read', 'CommissionLetter'),
     async items({ability}) {
-      const rows = await commissionLetters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
+      const rows = await commissionLetters
+        .all(deps.db, ability)
+        .orderBy('datedOn', 'desc')
+        .orderBy('id', 'desc')
+        .execute()
       const waits = ({dueOn, answeredOn}: CommissionLetter) => (answeredOn === null && dueOn) || '9'
       return rows
         .sort((one, other) => waits(one).localeCompare(waits(other)))
@@ -124,7 +134,10 @@ const letterList = (deps: Deps) =>
         isDay: true,
         as: 'nowrap',
       },
-      {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}, {t}) => formatLiaisonByline(answerer, answeredOn, t)},
+      {
+        label: 'commissionLetter.field.answerer',
+        of: ({answerer, answeredOn}, {t}) => formatLiaisonByline(answerer, answeredOn, t),
+      },
       {label: 'comparison.field.state', arranged: {name: 'state'}, of: (row, {today, t}) => statusBadge(row, today, t)},
     ],
     add: {
@@ -142,7 +155,10 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const {caller, lang} = ctx.state
   const {events, all} = await loadTimeline(deps, caller, 'CommissionLetter', row.id, lang)
-  const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${commissionLetterPath(row.id)}/${step}`})
+  const to = (step: Step) => ({
+    label: t(`commissionLetter.step.${step}`),
+    href: `${commissionLetterPath(row.id)}/${step}`,
+  })
   const fieldFact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') =>
     fact(
       t(`commissionLetter.field.${name}`),

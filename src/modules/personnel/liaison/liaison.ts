@@ -70,9 +70,11 @@ export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href:
 export const liaisonSectionHeader = (ability: Ability, path: string, t: Translate) => ({
   ...pageHead(t('liaison.title')),
   tabsLabel: t('liaison.title'),
-  tabs: [...listLiaisonSections(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
-    label: t(label),
-    href,
-    current: href === path,
-  })),
+  tabs: [...listLiaisonSections(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(
+    ({label, href}) => ({
+      label: t(label),
+      href,
+      current: href === path,
+    }),
+  ),
 })

@@ -6,7 +6,12 @@ import {formatOrderNumber} from '../order/order.ts'
 import {countDifferences} from './comparison.store.ts'
 import {cachedOrdersForExternalEntry} from './keying.store.ts'
 import {lettersToAnswer} from './letter.store.ts'
-import {differencesExternalEntryPath, orderExternalEntryPath, externalEntryPath, commissionLetterPath} from './liaison.ts'
+import {
+  commissionLetterPath,
+  differencesExternalEntryPath,
+  externalEntryPath,
+  orderExternalEntryPath,
+} from './liaison.ts'
 
 export async function externalEntryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const [orders, differences] = await Promise.all([

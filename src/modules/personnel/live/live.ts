@@ -1,12 +1,17 @@
 // Pages generated from current records: the province's organisational structure, its HR plan and its HR report.
-import type {LivePageBlock, LivePage, LivePageRequest} from '#services/live-pages'
+import type {LivePage, LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
 import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
 import {isGroup} from '../unit/unit.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {countPeopleByOrderAction, listPositionOccupancy, readStaffBalance, listProvinceStaffOnDate} from './live.store.ts'
+import {
+  countPeopleByOrderAction,
+  listPositionOccupancy,
+  listProvinceStaffOnDate,
+  readStaffBalance,
+} from './live.store.ts'
 import {buildStaffBalanceBlocks} from './staff-balance.ts'
 
 const reportDate = ({fiscalYear, on}: LivePageRequest): Day =>
@@ -84,10 +89,12 @@ export const hrPlan: LivePage = async (context) => {
   const day = reportDate(context)
   const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
   if (staff.length === 0) return null
-  const posts = [...Map.groupBy(await listPositionOccupancy(db, provinceId, on), ({kind}) => kind)].map(([kind, all]) => {
-    const filled = all.filter(({isHeld}) => isHeld).length
-    return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
-  })
+  const posts = [...Map.groupBy(await listPositionOccupancy(db, provinceId, on), ({kind}) => kind)].map(
+    ([kind, all]) => {
+      const filled = all.filter(({isHeld}) => isHeld).length
+      return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
+    },
+  )
   const ofPosts: LivePageBlock = {
     heading: t('yearTold.plan.posts', {day: on}),
     text: t('yearTold.plan.postsBasis'),
@@ -98,7 +105,9 @@ export const hrPlan: LivePage = async (context) => {
   const remaining = staff.filter(({id}) => !retirees.some((retiree) => retiree.id === id))
   const leaving = (year: number) => [
     ...(year === fiscalYear ? retirees : []),
-    ...remaining.filter(({retiresOn}) => retiresOn && retiresOn > addDays(day, 1) && retirementFiscalYear(retiresOn) === year),
+    ...remaining.filter(
+      ({retiresOn}) => retiresOn && retiresOn > addDays(day, 1) && retirementFiscalYear(retiresOn) === year,
+    ),
   ]
   return [
     ...(await buildCriteriaBlocks(context)),

@@ -2,7 +2,13 @@
 import type {LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {type Day, formatNumber} from '#thai'
 import type {OrderAction} from '../order/order.ts'
-import {type StaffMovement, reportedDepartureCauses, reportedEntryCauses, readStaffBalance, type StaffBalance} from './live.store.ts'
+import {
+  readStaffBalance,
+  reportedDepartureCauses,
+  reportedEntryCauses,
+  type StaffBalance,
+  type StaffMovement,
+} from './live.store.ts'
 
 /** Compares the opening figures with last year's published report. Reports of earlier releases have no balance. */
 async function explainOpening(

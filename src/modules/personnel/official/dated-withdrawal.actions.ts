@@ -6,7 +6,7 @@ import {conflict, orNotFound, Refusal} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
 import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {buildCurrentOfficialRow} from './forthcoming/index.ts'
-import {buildOfficialEvent, assertCanCorrectOfficial, validateOfficialUnit} from './official.actions.ts'
+import {assertCanCorrectOfficial, buildOfficialEvent, validateOfficialUnit} from './official.actions.ts'
 import {datedKinds, diffOfficialFields, listWithdrawableDatedRows} from './official-correction.ts'
 import {loadOfficialDatedRows, lockVisibleOfficial, supersedeDatedRows, updateOfficial} from './official-file.store.ts'
 import {leftService} from './official-status.ts'
@@ -32,5 +32,10 @@ export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string
   if (problems[0]) throw new Refusal('conflict', problems[0].message)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
   const {before, after} = diffOfficialFields(row, next)
-  tx.record({...buildOfficialEvent('corrected', next), before: {...before, [`${kind}Since`]: mistaken.validFrom}, after, reason})
+  tx.record({
+    ...buildOfficialEvent('corrected', next),
+    before: {...before, [`${kind}Since`]: mistaken.validFrom},
+    after,
+    reason,
+  })
 }

@@ -1,7 +1,16 @@
 // Bulk reads, inserts and updates of officials and their dated rows.
 
-import {awaitStatements, maxBatchRows, inBatches, insertMany, lockRow, type Reader, readInBatches, type Writer} from '#core'
-import {pluckIds, type Keys, newId} from '#lib'
+import {
+  awaitStatements,
+  inBatches,
+  insertMany,
+  lockRow,
+  maxBatchRows,
+  type Reader,
+  readInBatches,
+  type Writer,
+} from '#core'
+import {type Keys, newId, pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
 import {createPositionResolver} from '../position/position-link.store.ts'
 import {needsPositionLookup} from '../position/position-link.ts'
@@ -9,19 +18,23 @@ import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
 import {loadDatedRowsInForce} from './moment/moment.store.ts'
 import {supersedeDatedRows} from './official-file.store.ts'
 import {
-  toOfficialColumns,
-  recalculateOfficialColumns,
   nationalIdIndex,
   type OfficialRow,
   type OfficialValues,
   postingFields,
+  recalculateOfficialColumns,
+  toOfficialColumns,
   toPostingColumns,
 } from './official-row.ts'
-import {leftService, servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
+import {leftService, resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
 import {insertOfficialRows, updateOfficialRows} from './official-write.store.ts'
 
 /** Loads officials by the blind indexes of their national IDs. `lock` locks their rows for the transaction. */
-export async function loadOfficialsByIdIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
+export async function loadOfficialsByIdIndex(
+  db: Reader,
+  indexes: string[],
+  lock = false,
+): Promise<Map<string, OfficialRow>> {
   const rows = await readInBatches(indexes, (batch) => {
     const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
     return lock ? lockRow(db, query) : query
@@ -55,7 +68,10 @@ const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<voi
     insertMany(
       db,
       'officialPosting',
-      rows.map((row) => ({...newDatedRow(row.id, postingStartDate(row, times), times), ...toPostingColumns(row, row.positionId)})),
+      rows.map((row) => ({
+        ...newDatedRow(row.id, postingStartDate(row, times), times),
+        ...toPostingColumns(row, row.positionId),
+      })),
     ),
     insertMany(
       db,
@@ -122,7 +138,9 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
  */
 async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
   const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
-  const movers = stated.filter(({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servesElsewhere)
+  const movers = stated.filter(
+    ({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servesElsewhere,
+  )
   const exits = await loadDatedRowsInForce(
     db,
     'officialStatus',
@@ -140,7 +158,10 @@ async function changeStatuses(db: Writer, changes: OfficialChange[], times: Time
   await insertMany(
     db,
     'officialStatus',
-    stated.map(({row, values}) => ({...newDatedRow(row.id, since(row.id), times), ...toStoredOfficialStatus(resolveOfficialStatus(values))})),
+    stated.map(({row, values}) => ({
+      ...newDatedRow(row.id, since(row.id), times),
+      ...toStoredOfficialStatus(resolveOfficialStatus(values)),
+    })),
   )
 }
 

@@ -1,6 +1,6 @@
 import type {OfficialDatedRow} from '../tables.ts'
 import type {DatedKind, StatusRow} from './official-file.store.ts'
-import {readOfficialField, type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
+import {type OfficialRow, type OfficialValues, postingFields, readOfficialField} from './official-row.ts'
 import {leftService} from './official-status.ts'
 
 /** The fields that each kind of dated row holds. */
@@ -45,20 +45,26 @@ export const loggedOfficialFields = [
 const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 
 /** A value as events store it: flags as true and false. */
-export function toLoggedOfficialValue(field: (typeof loggedOfficialFields)[number], row: OfficialRow): string | number | boolean | null {
+export function toLoggedOfficialValue(
+  field: (typeof loggedOfficialFields)[number],
+  row: OfficialRow,
+): string | number | boolean | null {
   const value = readOfficialField(row, field)
   return flags.has(field) && value !== null ? value === 1 : value
 }
 
 /** Returns the old and new values of an official's changed fields, for the audit event. */
 export function diffOfficialFields(row: OfficialRow, next: OfficialRow) {
-  const changed = loggedOfficialFields.filter((field) => readOfficialField(row, field) !== readOfficialField(next, field))
+  const changed = loggedOfficialFields.filter(
+    (field) => readOfficialField(row, field) !== readOfficialField(next, field),
+  )
   const of = (one: OfficialRow): Record<string, unknown> =>
     Object.fromEntries(changed.map((field) => [field, toLoggedOfficialValue(field, one)]))
   return {before: of(row), after: of(next)}
 }
 
-export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean => status === leftService && supersededAt === null
+export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean =>
+  status === leftService && supersededAt === null
 
 /**
  * Lists the valid dated rows that have taken effect and can be withdrawn. The earliest is excluded, because a file

@@ -69,7 +69,14 @@ export async function loadPersonnelFileRows(db: Reader, officialId: string, unti
   const rows: DatedRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
   const of = [officialId, until]
-  for (const row of await rawQuery<FileRow>(db, fileRowsSql, [...of, ...of, ...of, officialId, officialId, officialId])) {
+  for (const row of await rawQuery<FileRow>(db, fileRowsSql, [
+    ...of,
+    ...of,
+    ...of,
+    officialId,
+    officialId,
+    officialId,
+  ])) {
     if (row.kind === 'order' || row.kind === 'certificate' || row.kind === 'former') {
       papers.add(row.kind)
       continue
@@ -148,7 +155,12 @@ export const supersedeDatedRows = (db: Writer, kind: DatedKind, ids: string[], n
  * Changes `isElsewhere` on a status row in place, because its id may be that of an order entry. A superseded copy
  * preserves the previous value.
  */
-export async function reclassifyStatusRow(db: Writer, row: StatusRow, values: {isElsewhere: number | null}, now: string) {
+export async function reclassifyStatusRow(
+  db: Writer,
+  row: StatusRow,
+  values: {isElsewhere: number | null},
+  now: string,
+) {
   await insertDatedRow(db, 'status', {...row, id: newId(), supersededAt: now}, [])
   await db
     .updateTable('officialStatus')

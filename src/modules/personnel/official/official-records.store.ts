@@ -54,7 +54,12 @@ export const officialsToEdit = (db: Reader, ability: Ability) =>
     .execute()
 
 /** Whether the audit trail already records that an account viewed an official's file since a timestamp. */
-export async function isFileViewRecorded(db: Reader, officialId: string, accountId: string, since: string): Promise<boolean> {
+export async function isFileViewRecorded(
+  db: Reader,
+  officialId: string,
+  accountId: string,
+  since: string,
+): Promise<boolean> {
   const found = await db
     .selectFrom('event')
     .select('id')

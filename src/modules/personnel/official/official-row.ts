@@ -18,7 +18,8 @@ export type OfficialRow = OfficialTable & OfficialValues
 export const nationalIdIndex = (keys: Pick<Keys, 'index'>, nationalId: string): string =>
   blindIndex(keys, purpose, nationalId)
 
-export const encryptNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string => seal(keys, purpose, nationalId)
+export const encryptNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string =>
+  seal(keys, purpose, nationalId)
 
 export const decryptNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
 
@@ -43,7 +44,13 @@ type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retires
 export function deriveOfficialColumns(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
   // the surname on both sides, so that the name is found in either order
-  const sought = searchText(surname, firstName, surname, positionTitle ?? '', stripThousandsSeparators(positionNumber ?? ''))
+  const sought = searchText(
+    surname,
+    firstName,
+    surname,
+    positionTitle ?? '',
+    stripThousandsSeparators(positionNumber ?? ''),
+  )
   // Former names follow a space. Search text has no other spaces, so a query can exclude them for users who may not see
   // former names.
   const former = formerNames ? ` ${searchText(formerNames)}` : ''
@@ -123,7 +130,10 @@ export const pickOfficialValues = (row: OfficialValues): OfficialValues => ({
 })
 
 /** Converts an official's values to their stored columns, splitting the status into `status` and `isElsewhere`. */
-export const toOfficialColumns = (values: OfficialValues) => ({...pickOfficialValues(values), ...toStoredOfficialStatus(resolveOfficialStatus(values))})
+export const toOfficialColumns = (values: OfficialValues) => ({
+  ...pickOfficialValues(values),
+  ...toStoredOfficialStatus(resolveOfficialStatus(values)),
+})
 
 /**
  * Reads a field of an official as forms, workbooks and events show it. Only the status differs from its stored value.

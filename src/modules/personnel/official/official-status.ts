@@ -77,6 +77,8 @@ export function readOfficialStatus(text: string): OfficialStatus | null {
   const word = cleanText(text).replace(/\s/g, '')
   if (word === '') return atWork
   return (
-    officialStatuses.find((status) => status === word) ?? informalStatusPatterns.find(([labels]) => labels.test(word))?.[1] ?? null
+    officialStatuses.find((status) => status === word) ??
+    informalStatusPatterns.find(([labels]) => labels.test(word))?.[1] ??
+    null
   )
 }

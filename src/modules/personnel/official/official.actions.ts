@@ -13,24 +13,30 @@ import {moveProbationEvaluations} from '../probation/evaluation.store.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import {
-  type OfficialFormBody,
-  type OfficialCorrectionPlan,
   datedChangeSchema,
   groupDatedChangeInputs,
+  type OfficialCorrectionPlan,
+  type OfficialFormBody,
   planOfficialCorrection,
   readOfficialForm,
 } from './change/index.ts'
 import {insertOfficials, loadOfficialsByIdIndex} from './official-batch.store.ts'
 import {diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from './official-correction.ts'
-import {loadOfficialDatedRows, insertDatedRow, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'
 import {
-  deriveOfficialColumns,
-  nationalIdIndex,
+  insertDatedRow,
+  loadOfficialDatedRows,
+  lockVisibleOfficial,
+  updateOfficial,
+  visibleOfficial,
+} from './official-file.store.ts'
+import {
   buildNewOfficialRow,
-  type OfficialRow,
-  toPostingColumns,
-  readableNationalId,
+  deriveOfficialColumns,
   encryptNationalId,
+  nationalIdIndex,
+  type OfficialRow,
+  readableNationalId,
+  toPostingColumns,
 } from './official-row.ts'
 import {leftService, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
 import {loadOverseers} from './overseer.store.ts'
@@ -64,16 +70,27 @@ async function checkOverseerOrder(
 export async function createOfficial(tx: Tx, keys: Keys, body: OfficialFormBody): Promise<string> {
   if (!canSome(tx.ability, 'create', 'Official')) throw forbidden()
   const {values, problems} = readOfficialForm(body, tx.today, true)
-  problems.push(...(await validateOfficialUnit(tx, values.unitId, null)), ...(await validateNationalIdUnique(tx, keys, values, null)))
+  problems.push(
+    ...(await validateOfficialUnit(tx, values.unitId, null)),
+    ...(await validateNationalIdUnique(tx, keys, values, null)),
+  )
   // Skip the vacancy check for an official who has yet to move in, because the predecessor may still hold the position.
   if (problems.length === 0 && values.status !== servesElsewhere)
     problems.push(
-      ...(await validatePositionAvailable(tx, {named: values as ParsedOfficial, officialId: null, since: values.positionSince})),
+      ...(await validatePositionAvailable(tx, {
+        named: values as ParsedOfficial,
+        officialId: null,
+        since: values.positionSince,
+      })),
     )
   problems.push(...(await listOfficialFormConfirmations(tx, body, values, null, problems)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as ParsedOfficial & typeof values
-  const row = {...buildNewOfficialRow(keys, newId(), official, tx.now), ...pickCircumstances(values), sex: values.sex ?? null}
+  const row = {
+    ...buildNewOfficialRow(keys, newId(), official, tx.now),
+    ...pickCircumstances(values),
+    sex: values.sex ?? null,
+  }
   row.retiresOn = values.retiresOn ?? deriveOfficialColumns(row).retiresOn
   await rejectDuplicateId(insertOfficials(tx.db, [row], tx))
   const after = Object.fromEntries(loggedOfficialFields.map((field) => [field, toLoggedOfficialValue(field, row)]))
@@ -133,7 +150,12 @@ async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: Off
   return {problems: [{field: '', message: {key: 'official.form.nothingChanged'}}], change: null}
 }
 
-function withNationalId(change: OfficialCorrectionPlan, row: OfficialRow, nationalId: string | null, keys: Keys): OfficialCorrectionPlan {
+function withNationalId(
+  change: OfficialCorrectionPlan,
+  row: OfficialRow,
+  nationalId: string | null,
+  keys: Keys,
+): OfficialCorrectionPlan {
   if (nationalId === null || nationalIdIndex(keys, nationalId) === row.nationalIdIndex) return change
   const id = {
     nationalIdSealed: encryptNationalId(keys, nationalId),
@@ -169,7 +191,11 @@ async function saveCorrection(tx: Tx, row: OfficialRow, change: OfficialCorrecti
 }
 
 /** The numbered post of a new posting. */
-async function resolvePositionId({db}: Tx, row: OfficialRow, steps: OfficialCorrectionPlan['steps']): Promise<string | null> {
+async function resolvePositionId(
+  {db}: Tx,
+  row: OfficialRow,
+  steps: OfficialCorrectionPlan['steps'],
+): Promise<string | null> {
   const posting = steps.find(({kind}) => kind === 'posting')?.values
   if (!posting) return row.positionId
   const named = {...posting, positionId: row.positionId}
@@ -180,12 +206,17 @@ async function resolvePositionId({db}: Tx, row: OfficialRow, steps: OfficialCorr
  * Checks that a new position is vacant from the posting's start date. An official may always keep their current
  * position.
  */
-async function validatePositionVacant(tx: Tx, row: OfficialRow, steps: OfficialCorrectionPlan['steps']): Promise<Problem[]> {
+async function validatePositionVacant(
+  tx: Tx,
+  row: OfficialRow,
+  steps: OfficialCorrectionPlan['steps'],
+): Promise<Problem[]> {
   const posting = steps.find(({kind}) => kind === 'posting')
   if (!posting || row.status === leftService) return []
   const {values, step} = posting
   const isSame =
-    staffCategoryNumberKey(values) === staffCategoryNumberKey(row) && [null, row.positionId].includes(await resolvePositionId(tx, row, steps))
+    staffCategoryNumberKey(values) === staffCategoryNumberKey(row) &&
+    [null, row.positionId].includes(await resolvePositionId(tx, row, steps))
   return isSame ? [] : validatePositionAvailable(tx, {named: values, officialId: row.id, since: step.validFrom})
 }
 
@@ -267,5 +298,9 @@ export async function renameOfficial(
   const next = {...named, ...derived, changedAt: tx.now}
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('official.form.changedMeanwhile')
   if (isRenamed)
-    tx.record({...buildOfficialEvent('corrected', named), ...diffOfficialFields(row, named), ...(reason !== '' && {reason})})
+    tx.record({
+      ...buildOfficialEvent('corrected', named),
+      ...diffOfficialFields(row, named),
+      ...(reason !== '' && {reason}),
+    })
 }

@@ -5,7 +5,7 @@ import {toRoleMessages} from '#services/accounts'
 import {fullName} from '#thai'
 import {officialsByIds, orderById} from '../order/order.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
-import {isInitialRegisterImport, type Overseers, loadOverseers} from './overseer.store.ts'
+import {isInitialRegisterImport, loadOverseers, type Overseers} from './overseer.store.ts'
 
 const relevantEventPattern = /^personnel\.(position\.|official\.(created|corrected|import|merged|moved|order))/
 

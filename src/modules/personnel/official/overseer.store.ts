@@ -1,7 +1,7 @@
 // Finds the province's oversight officers by role, mandate or position. Positions count because the register determines
 // who may sign on paper.
 import type {Reader, Role} from '#core'
-import {protectedRoles, toRoleMessages, selectUnexpiredMandates} from '#services/accounts'
+import {protectedRoles, selectUnexpiredMandates, toRoleMessages} from '#services/accounts'
 import {rankPositionForOffice} from '../office-holders.store.ts'
 import type {PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
@@ -18,7 +18,8 @@ type OfficialState = Post & {status: string} & Pick<OfficialRow, 'enteredOn' | '
  * Returns the date on which retirement ends an official's roles, or a far future date if the official entered service
  * after retirement age.
  */
-const retirementCutoff = ({enteredOn, retiresOn}: OfficialState) => (retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31')
+const retirementCutoff = ({enteredOn, retiresOn}: OfficialState) =>
+  retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31'
 
 export type Overseers = Awaited<ReturnType<typeof loadOverseers>>
 
@@ -59,7 +60,9 @@ export async function loadOverseers(db: Reader, day: string) {
   function officesOf(post: Post): Role[] {
     const unit = units.find(({id}) => id === post.unitId)
     const titles = [post.positionTitle ?? '', registered.get(post.positionId ?? null) ?? '']
-    return topOffices.filter((office) => unit && titles.some((title) => rankPositionForOffice(office, unit, {...post, title}) > 0))
+    return topOffices.filter(
+      (office) => unit && titles.some((title) => rankPositionForOffice(office, unit, {...post, title}) > 0),
+    )
   }
   const serves = ({status}: OfficialState) => !offDutyStatuses.includes(status)
   const activeOffices = (row: OfficialState) => (serves(row) ? officesOf(row) : [])
@@ -75,7 +78,10 @@ export async function loadOverseers(db: Reader, day: string) {
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
     /** An office or role that the official would gain or lose by these values. */
     atStake(row: OfficialState & {id: string}, next: OfficialState): Role | undefined {
-      const lost = !serves(next) || next.unitId !== row.unitId || retirementCutoff(next) < retirementCutoff(row) ? rolesOf(row.id) : []
+      const lost =
+        !serves(next) || next.unitId !== row.unitId || retirementCutoff(next) < retirementCutoff(row)
+          ? rolesOf(row.id)
+          : []
       return [...lost, ...new Set(activeOffices(row)).symmetricDifference(new Set(activeOffices(next)))][0]
     },
   }

@@ -3,13 +3,13 @@
 import {can, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
-import {orderLineById, listOrderLines, orderLines, orders} from '../order/order.store.ts'
+import {listOrderLines, orderLineById, orderLines, orders} from '../order/order.store.ts'
 import type {OrderAction} from '../order/order.ts'
 import {buildCurrentOfficialRow} from './forthcoming/index.ts'
-import {buildOfficialEvent, assertCanCorrectOfficial} from './official.actions.ts'
+import {assertCanCorrectOfficial, buildOfficialEvent} from './official.actions.ts'
 import {isDepartureStatusRow} from './official-correction.ts'
 import {loadOfficialDatedRows, lockVisibleOfficial, reclassifyStatusRow, updateOfficial} from './official-file.store.ts'
-import {type OfficialStatus, servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
+import {type OfficialStatus, resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
 
 /**
  * Changes a departure between 'left service' and 'serving elsewhere', together with the order entries behind it.
@@ -23,7 +23,9 @@ export async function reclassifyExit(
 ) {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   assertCanCorrectOfficial(tx, row)
-  const statuses = (await loadOfficialDatedRows(tx.db, officialId)).status.filter(({supersededAt}) => supersededAt === null)
+  const statuses = (await loadOfficialDatedRows(tx.db, officialId)).status.filter(
+    ({supersededAt}) => supersededAt === null,
+  )
   const exit = orNotFound(statuses.find((each) => each.id === rowId && isDepartureStatusRow(each)))
   if (resolveOfficialStatus(exit) === status) throw conflict('official.form.nothingChanged')
   const actions = status === servesElsewhere ? asMove : asBreak

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {type FormModel, type FormState, field} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {type PositionLevel, type PositionType, salaryCeiling} from '../position/position-level.ts'
-import {splitTitleIfLevelMatches, splitTitleAndLevel} from '../workbook/position-words.ts'
+import {splitTitleAndLevel, splitTitleIfLevelMatches} from '../workbook/position-vocabulary.ts'
 import {workbookMessage} from '../workbook/read-cell.ts'
 import {checkSalaryPlausibility} from './implausible-salary.ts'
 
@@ -42,7 +42,9 @@ export function findUnusualOfficialValues(before: Values | null, after: Values, 
 function aboveCeiling({positionType: type, positionLevel: level, salary}: Values, day: Day): Message | null {
   if (!type || !level || !salary) return null
   const ceiling = salaryCeiling(type, level, day)
-  return ceiling !== null && salary > ceiling ? workbookMessage('salary.aboveCeiling', {salary, ceiling, type, level}) : null
+  return ceiling !== null && salary > ceiling
+    ? workbookMessage('salary.aboveCeiling', {salary, ceiling, type, level})
+    : null
 }
 
 /**
@@ -60,7 +62,9 @@ function checkSalaryJump(before: Values | null, {salary}: Values): Message | nul
 function checkLevelInTitle({positionTitle: title, positionLevel: level}: Values): Message | null {
   if (!title || !level) return null
   const inTitle = splitTitleAndLevel(title)
-  return inTitle && !splitTitleIfLevelMatches(title, level) ? workbookMessage('positionTitle.otherLevel', {level: inTitle.level}) : null
+  return inTitle && !splitTitleIfLevelMatches(title, level)
+    ? workbookMessage('positionTitle.otherLevel', {level: inTitle.level})
+    : null
 }
 
 function formerName(before: Values | null, {firstName, surname}: Values): Message | null {
@@ -71,7 +75,8 @@ function formerName(before: Values | null, {firstName, surname}: Values): Messag
 /** The name of the checkbox with which a user confirms unusual values. */
 export const unusualConfirmationField = 'unusualConfirmed'
 
-export const areUnusualValuesConfirmed = (body: Record<string, unknown>): boolean => checkboxFlag().catch(false).parse(body[unusualConfirmationField])
+export const areUnusualValuesConfirmed = (body: Record<string, unknown>): boolean =>
+  checkboxFlag().catch(false).parse(body[unusualConfirmationField])
 
 /** Whether a request comes from a browser form rather than an API client. Only browser forms send `submission`. */
 export const isBrowserSubmission = (body: Record<string, unknown>): boolean => body.submission !== undefined
@@ -80,15 +85,21 @@ export const isBrowserSubmission = (body: Record<string, unknown>): boolean => b
  * Returns the warnings about unusual values plus a request to confirm them, or an empty list if there are no warnings.
  */
 export const withConfirmationRequest = (unusual: readonly Problem[]): Problem[] =>
-  unusual.length === 0 ? [] : [...unusual, {field: unusualConfirmationField, message: {key: 'official.form.confirmUnusual'}}]
+  unusual.length === 0
+    ? []
+    : [...unusual, {field: unusualConfirmationField, message: {key: 'official.form.confirmUnusual'}}]
 
 export const unusualConfirmationFields = {
-  [unusualConfirmationField]: field.custom({kind: 'checkbox', label: 'official.form.unusualConfirmed'}, checkboxFlag().catch(false)),
+  [unusualConfirmationField]: field.custom(
+    {kind: 'checkbox', label: 'official.form.unusualConfirmed'},
+    checkboxFlag().catch(false),
+  ),
 }
 
 /** Hides the confirmation checkbox until the form has asked for confirmation, so that no one ticks it out of habit. */
 export function hideUnneededConfirmation(form: FormModel, {values, problems}: FormState): FormModel {
-  if (areUnusualValuesConfirmed(values ?? {}) || problems.some(({field}) => field === unusualConfirmationField)) return form
+  if (areUnusualValuesConfirmed(values ?? {}) || problems.some(({field}) => field === unusualConfirmationField))
+    return form
   const {[unusualConfirmationField]: box, ...fields} = form.fields
   return {...form, list: form.list.filter((each) => each !== box), fields}
 }

@@ -1,11 +1,11 @@
 // The units that an order concerns. A delegate who is limited to agencies may sign only if they include all these units.
 import type {Reader} from '#core'
 import {parseGrantedAuthority} from './acting/acting.ts'
-import {loadPrintedValuesBeforeOrder} from './eve.store.ts'
 import {listFolderOrders} from './folder.store.ts'
 import {listOrderLines, orderById} from './order.store.ts'
 import {crossesProvince, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
+import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
 /**
  * Whether an entry needs province-wide authority: a move to or from another province goes beyond any agency, and a

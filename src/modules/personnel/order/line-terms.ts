@@ -2,18 +2,18 @@
 // frozen when the order is submitted.
 
 import {type Deps, type Reader, translator} from '#core'
-import {loadApprovalKinds, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadApprovalKinds, loadOfficeNames} from '#services/approvals'
 import {bahtText, formatBaht} from '#thai'
 import {formatPositionName} from '../official/official.ts'
 import type {PostingColumns} from '../tables.ts'
 import {unitLetterheads} from '../unit/unit-directory.ts'
 import {type GrantedAuthority, parseGrantedAuthority} from './acting/acting.ts'
-import {loadValuesBeforeOrder} from './eve.store.ts'
-import {readFrozenEve} from './frozen-eve.ts'
 import {orderMatter} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 import {planDepartmentTransfers} from './transfer/transfer.store.ts'
 import type {DepartmentAffiliation} from './transfer/transfer.ts'
+import {loadValuesBeforeOrder} from './values-before.store.ts'
+import {readFrozenEve} from './values-before.ts'
 
 /** `office`: the post whose power is given. `conditions`: the limits of that power, or the new department and payer. */
 export type LineTerms = {office: string; conditions: string}
@@ -26,7 +26,12 @@ const joinThaiList = (names: string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(' ')} และ${names.at(-1)}` : names.join('')
 
 /** Returns the matters, agencies and amount to which a line limits a power, in the words of the order. */
-export async function describeAuthorityLimits(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable): Promise<string> {
+export async function describeAuthorityLimits(
+  deps: Deps,
+  db: Reader,
+  order: OrderTable,
+  line: OrderLineTable,
+): Promise<string> {
   const power = parseGrantedAuthority(line)
   if (!power) return ''
   const {office, matters, limit} = power

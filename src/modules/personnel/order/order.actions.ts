@@ -6,7 +6,7 @@ import type {Upload} from '#web'
 import {createOrderMandates} from './acting/acting.actions.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
 import {isOfficialInOrders, listOrderLines, orders} from './order.store.ts'
-import {applyOrdersJob, grantsMandate, isDisciplinaryOrderKind, undoesAnotherOrder, formatOrderNumber} from './order.ts'
+import {applyOrdersJob, formatOrderNumber, grantsMandate, isDisciplinaryOrderKind, undoesAnotherOrder} from './order.ts'
 import {recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -52,7 +52,12 @@ export async function attachOrderScan(
  * Puts a recorded order in force. It was decided elsewhere, so no decision is needed here.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function putRecordedOrderInForce(tx: Tx, deps: Deps, id: string, {version}: {version: number}): Promise<void> {
+export async function putRecordedOrderInForce(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version}: {version: number},
+): Promise<void> {
   const order = await lockDraftOrder(tx, id)
   if (order.origin !== 'recorded') throw conflict('order.problem.notRecorded')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
@@ -68,14 +73,19 @@ export async function putRecordedOrderInForce(tx: Tx, deps: Deps, id: string, {v
  */
 async function assertSecondPerson({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
   if (!undoesAnotherOrder(kind) || recordedBy !== actor.accountId) return
-  if (await isOfficialInOrders(db, [correctsOrderId ?? ''], actor.officialId ?? '')) throw forbidden('order.problem.ownTakenBack')
+  if (await isOfficialInOrders(db, [correctsOrderId ?? ''], actor.officialId ?? ''))
+    throw forbidden('order.problem.ownTakenBack')
 }
 
 /** Whether an order changes the user's own personnel file, because it or the order that it undoes names the user. */
 export const isOrderAboutActor = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
   officialId === null
     ? Promise.resolve(false)
-    : isOfficialInOrders(db, [order.id, ...(undoesAnotherOrder(order.kind) ? [order.correctsOrderId ?? ''] : [])], officialId)
+    : isOfficialInOrders(
+        db,
+        [order.id, ...(undoesAnotherOrder(order.kind) ? [order.correctsOrderId ?? ''] : [])],
+        officialId,
+      )
 
 export async function putOrderInForce(tx: Tx, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
   const issued = {...order, ...changes}
@@ -85,4 +95,5 @@ export async function putOrderInForce(tx: Tx, order: OrderTable, changes: Partia
   if (order.effectiveOn <= tx.today) await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }
 
-export const canDraftOrders = (ability: Tx['ability'], unitId: string): boolean => can(ability, 'draft', 'Order', {unitId})
+export const canDraftOrders = (ability: Tx['ability'], unitId: string): boolean =>
+  can(ability, 'draft', 'Order', {unitId})

@@ -4,7 +4,13 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildProposalForm, requestDocumentName} from '#services/approvals'
 import {draftCallout, type OriginalInput, originalFields, showIssuedDocument, wordingPath} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
-import {nextOrderNumber, numberGapQuestions, orderRegister, registerYear, formatDocumentNumber} from '#services/registers'
+import {
+  formatDocumentNumber,
+  nextOrderNumber,
+  numberGapQuestions,
+  orderRegister,
+  registerYear,
+} from '#services/registers'
 import {type Ctx, field, parseQueryParams, type Routes, type ShownForm, translatorFor} from '#web'
 import {listOrdersInBatch} from './folder.store.ts'
 import {isSalaryAmendment, salaryRounds} from './increase/increase.ts'
@@ -14,11 +20,15 @@ import {approvalDay, approvingSignature, orders} from './order.store.ts'
 import {isDisciplinaryOrderKind, orderMatter, orderPath} from './order.ts'
 import {orderForms, requireVisibleOrder} from './order-forms.ts'
 import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.ts'
-import {revealOrderNationalIds, orderDocumentTemplate, loadOrderPayVisibility} from './paper/paper.page.ts'
+import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
-import {findRequestBeforeSignerChanges, signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
+import {
+  findRequestBeforeSignerChanges,
+  signerChangesObstacle,
+  signerChangesOffer,
+} from './signer-changes/signer-changes.ts'
 import type {OrderTable} from './tables.ts'
 
 const orderRoutePath = orderPath(':id')
@@ -131,7 +141,9 @@ async function issueQuestions(
   const {salaryRoundId, unitId} = order
   const register = {provinceId: unitId, code: orderRegister}
   return [
-    ...(salaryRoundId && !isSalaryAmendment(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
+    ...(salaryRoundId && !isSalaryAmendment(order)
+      ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId)
+      : []),
     ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
     ...(signerChanges
       ? [
@@ -152,11 +164,18 @@ async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   if (order.origin !== 'own' || isDisciplinaryOrderKind(order.kind)) throw notFound()
   const {caller} = ctx.state
   const fill = await revealOrderNationalIds(deps, order, caller)
-  if (Object.keys(fill).length > 0) await recordReadAccess(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
+  if (Object.keys(fill).length > 0)
+    await recordReadAccess(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
   const t = translatorFor(ctx)
-  const scans = order.issued ? await listFileViewsForUser(deps, caller.ability, {subject: 'Order', id: order.id}, t) : []
+  const scans = order.issued
+    ? await listFileViewsForUser(deps, caller.ability, {subject: 'Order', id: order.id}, t)
+    : []
   const since = scans.map(({href, name}) =>
     href ? {text: `${t('original.note.scan')} (${name})`, href} : {text: t('original.note.scanWithheld'), href: null},
   )
-  await showIssuedDocument(ctx, deps, orderDocumentTemplate, order.id, {may: await loadOrderPayVisibility(deps.db, order, caller), fill, since})
+  await showIssuedDocument(ctx, deps, orderDocumentTemplate, order.id, {
+    may: await loadOrderPayVisibility(deps.db, order, caller),
+    fill,
+    since,
+  })
 }

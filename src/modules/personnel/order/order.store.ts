@@ -15,7 +15,7 @@ import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {disciplineKinds, type OrderAction, orderPath, undoesAnotherOrder, formatOrderNumber} from './order.ts'
+import {disciplineKinds, formatOrderNumber, type OrderAction, orderPath, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** The entity for personnel orders. Anyone who may read an order may also read its audit events. */
@@ -202,7 +202,11 @@ export async function isOfficialInOrders(db: Reader, orderIds: string[], officia
 export type OrderLinesQuery = {text: string; after: number; limit: number}
 
 /** Loads a page of an order's entries after the sequence number `after`, filtered by a search for the official. */
-export const listOrderLinesPage = (db: Reader, orderId: string, {text, after, limit}: OrderLinesQuery): Promise<OrderLineTable[]> =>
+export const listOrderLinesPage = (
+  db: Reader,
+  orderId: string,
+  {text, after, limit}: OrderLinesQuery,
+): Promise<OrderLineTable[]> =>
   db
     .selectFrom('personnelOrderLine')
     .selectAll('personnelOrderLine')

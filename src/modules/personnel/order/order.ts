@@ -70,10 +70,12 @@ export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
 export type OrderKind = (typeof orderKinds)[number] | OrderAction
 
 /** Whether this kind of order undoes another one. */
-export const undoesAnotherOrder = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
+export const undoesAnotherOrder = (kind: OrderKind): kind is 'correct' | 'cancel' =>
+  kind === 'correct' || kind === 'cancel'
 
 /** Whether this kind lets somebody act for another. */
-export const grantsMandate = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
+export const grantsMandate = (kind: OrderKind): boolean =>
+  kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
 
 /** The actions that the compliance rules check as appointments. */
 export const appointmentOrderActions: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
@@ -126,8 +128,13 @@ export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>
 }
 
 /** The kinds of dated rows that a line writes. It writes one for pay only when it gives a salary. */
-export const listDatedKindsWritten = ({action, toSalary}: {action: OrderAction; toSalary: number | null}): DatedKind[] =>
-  datedKindsByAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
+export const listDatedKindsWritten = ({
+  action,
+  toSalary,
+}: {
+  action: OrderAction
+  toSalary: number | null
+}): DatedKind[] => datedKindsByAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
 
 /** Whether this action ends an official's service here. */
 export const isDepartureAction = (action: OrderAction): boolean => isDepartedStatus(statusAfterOrderAction[action])
@@ -173,7 +180,10 @@ export const orderStates = Object.keys(tones) as OrderState[]
  */
 export const activeOrderStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
-export const orderStatusBadge = (state: OrderState, t: Translate) => ({tone: tones[state], label: t(`order.state.${state}`)})
+export const orderStatusBadge = (state: OrderState, t: Translate) => ({
+  tone: tones[state],
+  label: t(`order.state.${state}`),
+})
 
 /** The authorities under which an order can be issued, regardless of who signs it. */
 export const orderAuthorities = ['governor', 'department', 'ministry', 'other'] as const

@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import type {OfficialCorrectionPlan} from '../official/change/index.ts'
 import {fieldsByDatedKind} from '../official/official-correction.ts'
 import type {DatedRows} from '../official/official-file.store.ts'
-import {readOfficialField, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
+import {type OfficialRow, type OfficialValues, readOfficialField} from '../official/official-row.ts'
 import {pickValuesSetByLine} from './line-values.ts'
 import {type AppliedLine, listAppliedOrderLines} from './list/list.store.ts'
 import {formatOrderNumber} from './order.ts'
@@ -16,7 +16,10 @@ type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown
  * first. An ended secondment has restored the earlier value, so it matches only a change back to the secondment's
  * value.
  */
-export function findOrderThatSetValue({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
+export function findOrderThatSetValue(
+  {field, before, after}: ValueChange,
+  lines: readonly AppliedLine[],
+): AppliedLine | null {
   for (const line of lines) {
     const input = pickValuesSetByLine(line, line.effectiveOn)[field]
     if (input === undefined) continue
@@ -31,7 +34,12 @@ export function findOrderThatSetValue({field, before, after}: ValueChange, lines
  * Rejects corrections that would overwrite dated rows written by an order. A change from a later date overwrites
  * nothing and is allowed.
  */
-export async function validateAgainstAppliedOrders(db: Reader, row: OfficialRow, rows: DatedRows, steps: OfficialCorrectionPlan['steps']) {
+export async function validateAgainstAppliedOrders(
+  db: Reader,
+  row: OfficialRow,
+  rows: DatedRows,
+  steps: OfficialCorrectionPlan['steps'],
+) {
   const replacing = steps.filter(({step}) => step.supersedes.length > 0)
   const lines = replacing.length > 0 ? await listAppliedOrderLines(db, [row.id]) : []
   return replacing
@@ -39,7 +47,8 @@ export async function validateAgainstAppliedOrders(db: Reader, row: OfficialRow,
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
       return fieldsByDatedKind[kind].flatMap((field): Problem[] => {
         const writer = kind === 'salary' ? lines.find(({id}) => id === (replaced?.lineId ?? replaced?.id)) : undefined
-        const order = writer ?? findOrderThatSetValue({field, before: readOfficialField(row, field), after: values[field]}, lines)
+        const order =
+          writer ?? findOrderThatSetValue({field, before: readOfficialField(row, field), after: values[field]}, lines)
         if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
         const isChanged = values[field] !== readOfficialField(row, field) || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []

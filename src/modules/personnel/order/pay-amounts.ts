@@ -2,9 +2,9 @@
 import type {Reader} from '#core'
 import {markWithheld} from '#services/documents'
 import {formatBaht} from '#thai'
-import {loadPrintedValuesBeforeOrder} from './eve.store.ts'
 import {listOrderLines, orderById} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
+import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
 /**
  * Returns the order together with the order that it corrects or cancels. A salary amendment is returned alone, because

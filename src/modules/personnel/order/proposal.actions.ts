@@ -4,24 +4,23 @@
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
 import {
-  recordSignedDifferences,
+  type ApprovalResult,
+  type ApprovalRouting,
   assertNoDifferences,
   decisionPath,
   listRecordDecisions,
   listRequestDifferences,
-  type ApprovalResult,
-  submitForApproval,
-  type ApprovalRouting,
+  recordSignedDifferences,
   replaceOutdatedRequest,
+  submitForApproval,
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
-import {orderRegister, issueRegisterNumber} from '#services/registers'
+import {issueRegisterNumber, orderRegister} from '#services/registers'
 import {isSameName} from '#thai'
 import {decidedByDelegate} from './acting/acting.actions.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
-import {freezeValuesBeforeOrder} from './eve.store.ts'
 import {listFolderOrders, listOrdersInBatch} from './folder.store.ts'
-import {isSalaryAmendment, salaryRounds, parseIncreaseTerms} from './increase/increase.ts'
+import {isSalaryAmendment, parseIncreaseTerms, salaryRounds} from './increase/increase.ts'
 import {currentLineTerms, serializeLineTermsSource} from './line-terms.ts'
 import {assertOrderIssuable, attachOrderScan, lockDraftOrder, putOrderInForce} from './order.actions.ts'
 import type {OrderIssueInput} from './order.fields.ts'
@@ -30,6 +29,7 @@ import {grantsMandate, orderMatter, orderPath, undoesAnotherOrder} from './order
 import {orderDocumentTemplate} from './paper/paper.page.ts'
 import {assertNotSelfApproved, recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
+import {freezeValuesBeforeOrder} from './values-before.store.ts'
 
 /**
  * Submits a draft order for approval. With `together`, also submits the other drafts of its salary round.
@@ -46,7 +46,12 @@ export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Approv
  * Submits orders in one approval request, which is attached to the first order.
  * @returns the request's id
  */
-async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, proposedOn}: ApprovalRouting): Promise<string> {
+async function proposeFolder(
+  tx: Tx,
+  deps: Deps,
+  ids: string[],
+  {route, note, proposedOn}: ApprovalRouting,
+): Promise<string> {
   const [subjectId = ''] = ids
   for (const former of await listFolderOrders(tx.db, await lockDraftOrder(tx, subjectId)))
     if (!ids.includes(former.id)) await orders.update(tx, former, {folderId: null})
@@ -57,7 +62,10 @@ async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, pr
     if (order.salaryRoundId === null) {
       const lines = await listOrderLines(tx.db, id)
       const terms = await currentLineTerms(deps, tx.db, order, lines)
-      await freezeValuesBeforeOrder(tx.db, lines, order, (line) => ({...terms.get(line.id), source: serializeLineTermsSource(line)}))
+      await freezeValuesBeforeOrder(tx.db, lines, order, (line) => ({
+        ...terms.get(line.id),
+        source: serializeLineTermsSource(line),
+      }))
     }
     const warned = await withRoundWarnings(tx, deps, order)
     await orders.update(tx, order, {...warned, state: 'proposed', folderId: order.terms ? subjectId : null})
@@ -203,7 +211,8 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
     throw invalidField('reason', 'order.problem.datedBefore', {day: approvedOn})
   const request = await findPendingOrderRequest(tx.db, order)
   if (request) {
-    if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper) await recordSignedDifferences(tx, deps, request)
+    if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper)
+      await recordSignedDifferences(tx, deps, request)
     else assertNoDifferences(await listRequestDifferences(deps, tx.db, request))
   }
   const {scan, signerChanges} = input

@@ -1,30 +1,36 @@
 // Checks who may sign an order, and when a second person must verify the record against the signed paper.
 
 import type {Deps, Reader, Tx} from '#core'
-import {forbidden, pluckIds, invalid} from '#lib'
-import {loadApprovalKinds, findOfficeHolderOn, buildOfficeAuthority, toDocumentView, listDecisionSteps} from '#services/approvals'
+import {forbidden, invalid, pluckIds} from '#lib'
+import {
+  buildOfficeAuthority,
+  findOfficeHolderOn,
+  listDecisionSteps,
+  loadApprovalKinds,
+  toDocumentView,
+} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {
+  buildRecordingContext,
+  type DocumentInterests,
   identifySigner,
   isOwnMatter,
   isSamePerson,
   noteSignature,
   type PaperAct,
   type PersonIdentity,
-  type SigningPolicy,
-  type DocumentInterests,
   type RecordingContext,
-  buildRecordingContext,
+  type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
 import {nameLetters} from '#thai'
 import {listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {listOrderUnitIds} from './concerned-units.store.ts'
-import {listFolderOrders, listFolderOrderLines} from './folder.store.ts'
+import {listFolderOrderLines, listFolderOrders} from './folder.store.ts'
 import {salaryRounds} from './increase/increase.ts'
 import {listOrderLines, orderById} from './order.store.ts'
-import {grantsMandate, orderMatter, undoesAnotherOrder, formatOrderNumber} from './order.ts'
+import {formatOrderNumber, grantsMandate, orderMatter, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -43,7 +49,11 @@ async function peopleIn(db: Reader, order: OrderTable) {
 }
 
 /** Whether every entry about the recording user is a salary round increase that matches its pool's table. */
-async function ownIncreasesMatchTables(typing: RecordingContext, order: OrderTable, own: readonly OrderLineTable[]): Promise<boolean> {
+async function ownIncreasesMatchTables(
+  typing: RecordingContext,
+  order: OrderTable,
+  own: readonly OrderLineTable[],
+): Promise<boolean> {
   const folder = await listFolderOrders(typing.db, order)
   for (const {orderId, officialId} of own) {
     const {salaryRoundId, terms, kind = order.kind} = folder.find(({id}) => id === orderId) ?? {}
@@ -57,7 +67,11 @@ async function ownIncreasesMatchTables(typing: RecordingContext, order: OrderTab
  * Whether a secret order personally concerns someone, by naming them. A salary round's order names everyone, so it
  * counts as concerning no one. Returns null if the order does not exist.
  */
-export async function orderConcernsPerson({db}: Pick<Deps, 'db'>, person: PersonIdentity, id: string): Promise<boolean | null> {
+export async function orderConcernsPerson(
+  {db}: Pick<Deps, 'db'>,
+  person: PersonIdentity,
+  id: string,
+): Promise<boolean | null> {
   const order = await orderById(db, id)
   if (!order) return null
   const {acting, changed} = await peopleIn(db, order)
@@ -73,7 +87,8 @@ export async function loadOrderStake(typing: RecordingContext, id: string): Prom
   const order = await orderById(db, id)
   if (!order) return {}
   const {acting, changed} = await peopleIn(db, order)
-  const governor = acting[0] && (await findOfficeHolderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
+  const governor =
+    acting[0] && (await findOfficeHolderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
   const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
   const lines =
     own.length > 0 ? (await listFolderOrderLines(db, order)).filter(({officialId}) => own.includes(officialId)) : []
@@ -117,8 +132,11 @@ export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, 
  * Describes who may sign a provincial order: the governor or a delegate. Until the order's people are known, a delegate
  * for any agency is accepted.
  */
-export const provincialOrderAuthority = (typing: RecordingContext, unitId: string, concernedUnits: string[] | 'any' = 'any'): SigningPolicy =>
-  buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
+export const provincialOrderAuthority = (
+  typing: RecordingContext,
+  unitId: string,
+  concernedUnits: string[] | 'any' = 'any',
+): SigningPolicy => buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
 
 /**
  * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
@@ -141,7 +159,8 @@ async function signerProblem(tx: Tx, deps: Deps, id: string) {
   const order = await orderById(tx.db, id)
   if (!order?.signedByName || !order.orderedOn) return undefined
   const typing = buildRecordingContext(tx, deps)
-  return (await identifySigner(typing, await loadSigningAuthority(typing, order), order.signedByName, order.orderedOn)).problem
+  return (await identifySigner(typing, await loadSigningAuthority(typing, order), order.signedByName, order.orderedOn))
+    .problem
 }
 
 /**
@@ -161,7 +180,12 @@ export const hasValidOrderSigner = async (tx: Tx, deps: Deps, id: string): Promi
  * Builds what the second person compares with the paper. It includes the entries, because they can change without
  * changing the order's version.
  */
-async function buildVerificationContent({db}: Tx, {modules}: Deps, order: OrderTable, stake: DocumentInterests): Promise<DocumentInterests> {
+async function buildVerificationContent(
+  {db}: Tx,
+  {modules}: Deps,
+  order: OrderTable,
+  stake: DocumentInterests,
+): Promise<DocumentInterests> {
   const drawn = await (await loadApprovalKinds(modules)).get(orderMatter)?.draw(db, order.id)
   const blocks =
     (order.terms ? drawn?.document.attached : drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []

@@ -3,16 +3,19 @@
 import {readJson} from '#lib'
 import {arabicDigits, cleanLines, samePhone} from '#thai'
 import type {FormValues} from '#web'
-import {withCorrectionRequestParam} from '../asks.ts'
 import {entriesPath} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {officialPath} from '../official/official.ts'
+import {withCorrectionRequestParam} from '../requested-correction.ts'
 
 /**
  * The sections that a correction request can concern: the entry types, and `file` for the rest. Confidential entry
  * types are excluded, so requests about them are free text.
  */
-export const correctableFileSections = ['file', ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)] as const
+export const correctableFileSections = [
+  'file',
+  ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name),
+] as const
 
 /**
  * The general fields for which an official can propose new values. Position, pay and status are changed by orders, so
@@ -61,7 +64,10 @@ export const correctionRequestsPath = '/personnel/correction-requests'
 type RequestTarget = {id: string; officialId: string; about: string; entryId: string | null}
 
 /** The address of the form in which HR makes the correction. Saving that form answers the request. */
-export function requestCorrectionFormPath({id, officialId, about, entryId}: RequestTarget, verb = 'correction'): string {
+export function requestCorrectionFormPath(
+  {id, officialId, about, entryId}: RequestTarget,
+  verb = 'correction',
+): string {
   const form =
     about === 'file'
       ? `${officialPath(officialId)}/correction`

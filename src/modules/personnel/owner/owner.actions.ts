@@ -6,8 +6,14 @@ import {entryDocumentField} from '../entry/entry.fields.ts'
 import {entryDocumentTypes} from '../entry/entry-files.ts'
 import {findEntryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
-import {requestableFields, diffRequestedChanges} from './correction-request.ts'
-import {certifications, correctionRequests, lastCertification, type CorrectionRequestRow, findCorrectionRequest} from './owner.store.ts'
+import {diffRequestedChanges, requestableFields} from './correction-request.ts'
+import {
+  type CorrectionRequestRow,
+  certifications,
+  correctionRequests,
+  findCorrectionRequest,
+  lastCertification,
+} from './owner.store.ts'
 
 /** The explanation and attachment fields of a correction request, shown after the fields of the section concerned. */
 export const correctionRequestFields = {
@@ -98,7 +104,11 @@ export async function requestFileCorrection(
  * HR refuses a request with a reason, or says how it was solved in another way.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function answerCorrectionRequest(tx: Tx, id: string, {outcome, answer, version}: AnswerInput): Promise<void> {
+export async function answerCorrectionRequest(
+  tx: Tx,
+  id: string,
+  {outcome, answer, version}: AnswerInput,
+): Promise<void> {
   const request = orNotFound(await findCorrectionRequest(tx.db, tx.ability, id))
   if (request.officialId === tx.actor.officialId) throw forbidden('official.file.ownFile')
   tx.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})

@@ -4,9 +4,9 @@ import {fullName, type Lang} from '#thai'
 import {confirmButton, type Panel, pageHead} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {formatFileSectionName, formatRequestedFieldLabel, formatRequestedValue} from './ask.page.ts'
-import {requestCorrectionFormPath, parseRequestedChanges, correctionRequestsPath} from './correction-request.ts'
+import {correctionRequestsPath, parseRequestedChanges, requestCorrectionFormPath} from './correction-request.ts'
 import {type CorrectionRequestRow, listCorrectionRequests} from './owner.store.ts'
+import {formatFileSectionName, formatRequestedFieldLabel, formatRequestedValue} from './request.page.ts'
 import type {CertificationTable} from './tables.ts'
 
 const tones = {waiting: 'attention', accepted: 'good', refused: 'neutral'} as const
@@ -24,7 +24,11 @@ type RequestItemContext = {
   gone: boolean
 }
 
-export const correctionRequestItem = (row: CorrectionRequestRow, {files, answers, gone}: RequestItemContext, t: Translate) => ({
+export const correctionRequestItem = (
+  row: CorrectionRequestRow,
+  {files, answers, gone}: RequestItemContext,
+  t: Translate,
+) => ({
   id: row.id,
   name: fullName(row),
   official: officialPath(row.officialId),

@@ -1,36 +1,53 @@
 import {can, canSome, type Deps, recordReadAccess} from '#core'
-import {forbidden, pluckIds, notFound, orNotFound, type Problem} from '#lib'
+import {forbidden, notFound, orNotFound, type Problem, pluckIds} from '#lib'
 import {loadRolesEverGranted} from '#services/accounts'
 import {listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Day, fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, type Routes, getPageReader, show, translatorFor} from '#web'
-import {listVisibleCertificatesOfOfficial, certificatesPanel} from '../certificate/certificate.page.ts'
+import {type Ctx, correctionReason, formGroup, getPageReader, idParam, type Routes, show, translatorFor} from '#web'
+import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../certificate/certificate.page.ts'
 import {withEducation} from '../entry/education.ts'
-import {buildDetailRowsField, entryFields, buildEntryKindFields} from '../entry/entry.fields.ts'
-import {listOfficialEntries, findCurrentEntry, validEntryIds} from '../entry/entry.store.ts'
+import {buildDetailRowsField, buildEntryKindFields, entryFields} from '../entry/entry.fields.ts'
+import {findCurrentEntry, listOfficialEntries, validEntryIds} from '../entry/entry.store.ts'
 import {validateFileEntry} from '../entry/entry-input.ts'
-import {findEntryKind, entryKinds} from '../entry/entry-kind.ts'
-import {type OfficialFormBody, officialContactFields, personalDetailFields, readOfficialForm} from '../official/change/index.ts'
+import {entryKinds, findEntryKind} from '../entry/entry-kind.ts'
+import {
+  type OfficialFormBody,
+  officialContactFields,
+  personalDetailFields,
+  readOfficialForm,
+} from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {answersReadEvent, countUnreadHrAnswers} from '../requests.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {formatFileSectionName, newCorrectionRequestPage, correctionRequestFormHeader, currentValuesForRequest} from './ask.page.ts'
-import {correctableFileSections, requestableFields, correctionRequestsPath} from './correction-request.ts'
+import {correctableFileSections, correctionRequestsPath, requestableFields} from './correction-request.ts'
 import {
   answerCorrectionRequest,
-  correctionAnswerFields,
-  requestFileCorrection,
-  certifyFile,
-  reopenCorrectionRequest,
-  correctionRequestFields,
   assertCorrectionRequestAnswered,
+  certifyFile,
+  correctionAnswerFields,
+  correctionRequestFields,
+  reopenCorrectionRequest,
+  requestFileCorrection,
   withdrawCertification,
 } from './owner.actions.ts'
-import {fileOwnerPage, correctionRequestItem, correctionRequestsPage} from './owner.page.ts'
-import {countFileChangesSince, lastCertification, listPersonnelFileAccesses, type CorrectionRequestRow, findCorrectionRequest, listCorrectionRequests} from './owner.store.ts'
+import {correctionRequestItem, correctionRequestsPage, fileOwnerPage} from './owner.page.ts'
+import {
+  type CorrectionRequestRow,
+  countFileChangesSince,
+  findCorrectionRequest,
+  lastCertification,
+  listCorrectionRequests,
+  listPersonnelFileAccesses,
+} from './owner.store.ts'
+import {
+  correctionRequestFormHeader,
+  currentValuesForRequest,
+  formatFileSectionName,
+  newCorrectionRequestPage,
+} from './request.page.ts'
 
 const base = '/personnel/officials/:id/correction-requests'
 
@@ -50,7 +67,13 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
       path,
       async load(ctx: Ctx) {
         const {row, about, entry} = await loadRequestTarget(ctx, deps)
-        return {row, about, entry, kind: findEntryKind(about), stood: currentValuesForRequest(row, about, entry, getPageReader(ctx, deps))}
+        return {
+          row,
+          about,
+          entry,
+          kind: findEntryKind(about),
+          stood: currentValuesForRequest(row, about, entry, getPageReader(ctx, deps)),
+        }
       },
       fields: {...entryFields, ...correctionRequestFields},
       adapt: ({kind}) => (kind ? buildEntryKindFields(kind) : fileFields),
@@ -74,7 +97,9 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
 
 /** The problems that HR's own form would find with the fields that were sent. */
 function checkFile(stood: OfficialFormBody, body: OfficialFormBody, today: Day): Problem[] {
-  const typed = Object.fromEntries(Object.entries(body).filter(([name]) => requestableFields.some((each) => each === name)))
+  const typed = Object.fromEntries(
+    Object.entries(body).filter(([name]) => requestableFields.some((each) => each === name)),
+  )
   return readOfficialForm({...stood, ...typed}, today, false).problems.filter(({field}) => field in typed)
 }
 
@@ -108,7 +133,12 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireOwnFile(ctx, deps)
   const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
   const entries = await listOfficialEntries(deps.db, row.id, kinds)
-  show(ctx, deps, 'personnel/owner/ask', newCorrectionRequestPage(row, entries, deps.clock.today(), getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'personnel/owner/ask',
+    newCorrectionRequestPage(row, entries, deps.clock.today(), getPageReader(ctx, deps)),
+  )
 }
 
 const officialRoutePath = '/personnel/officials/:id'
@@ -135,7 +165,11 @@ export function fileOwnerRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {id}) => ownerPath(id),
   })
   correctionRequestRoutes(router, deps)
-  listRoutes(router, deps, {path: correctionRequestsPath, view: 'personnel/owner/index', page: (ctx) => loadInbox(ctx, deps)})
+  listRoutes(router, deps, {
+    path: correctionRequestsPath,
+    view: 'personnel/owner/index',
+    page: (ctx) => loadInbox(ctx, deps),
+  })
   form('reopening', {
     path: `${correctionRequestsPath}/:id/reopening`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),
@@ -186,7 +220,12 @@ async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
       who: (roles.get(accountId ?? '') ?? []).map((role) => t(`role.${role}`)).join(', ') || t('entry.owner.somebody'),
     })),
     requests: await itemsOf(ctx, deps, requests),
-    panels: certificatesPanel(await listVisibleCertificatesOfOfficial(deps.db, caller.ability, row), caller, row, ctx.state.lang),
+    panels: certificatesPanel(
+      await listVisibleCertificatesOfOfficial(deps.db, caller.ability, row),
+      caller,
+      row,
+      ctx.state.lang,
+    ),
   }
   show(ctx, deps, 'personnel/owner/show', fileOwnerPage(model, t))
 }

@@ -104,8 +104,13 @@ const latestAccesses = cachedQuery(
  * Lists the latest events in which other users accessed a personnel file: viewing its confidential parts or documents,
  * or exporting a unit that contains it.
  */
-export const listPersonnelFileAccesses = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, limit: number) =>
-  latestAccesses(db, {officialId, unitIds, own: own ?? undefined, most: limit})
+export const listPersonnelFileAccesses = (
+  db: Reader,
+  officialId: string,
+  unitIds: readonly string[],
+  own: string | null,
+  limit: number,
+) => latestAccesses(db, {officialId, unitIds, own: own ?? undefined, most: limit})
 
 const requests = (db: Reader, ability: Ability) =>
   db
@@ -126,5 +131,9 @@ export const listCorrectionRequests = (db: Reader, ability: Ability, officialId:
     .limit(sql.lit(limit))
     .execute()
 
-export const findCorrectionRequest = (db: Reader, ability: Ability, id: string): Promise<CorrectionRequestRow | undefined> =>
+export const findCorrectionRequest = (
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<CorrectionRequestRow | undefined> =>
   requests(db, ability).where('correctionRequest.id', '=', id).executeTakeFirst()

@@ -3,7 +3,7 @@ import {type Day, formatDay, type Lang} from '#thai'
 import {type ListFilterField, pageHead, withQuery} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {type EstablishmentRow, groupEstablishmentByUnit, establishmentPath, positionTabs} from './establishment.ts'
+import {type EstablishmentRow, establishmentPath, groupEstablishmentByUnit, positionTabs} from './establishment.ts'
 import {positionPath, positionsPath} from './position.ts'
 
 export type EstablishmentFilter = {unit: string; kind: string}

@@ -3,18 +3,18 @@ import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
-import {type Ctx, parseQueryParams, type Routes, getPageReader, translatorFor, withQuery} from '#web'
+import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
+import {resolveExportUnitId, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
 import {
   type EstablishmentFilter,
+  type EstablishmentLocale,
   establishmentDocument,
-  establishmentFilterToParams,
   establishmentFilters,
+  establishmentFilterToParams,
   establishmentPage,
   establishmentTable,
-  type EstablishmentLocale,
 } from './establishment.page.ts'
 import {establishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'

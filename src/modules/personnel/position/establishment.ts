@@ -54,7 +54,10 @@ function unitOf(unitId: string, rows: EstablishmentRow[]): UnitEstablishment {
   for (const row of rows) {
     const {kind, positionType, levelLow, levelHigh} = row
     const key = [kind, positionType, levelLow, levelHigh].join('\n')
-    const found = groups.get(key) ?? {line: {kind, type: positionType, levels: formatLevelRange(row), ...emptyCounts()}, row}
+    const found = groups.get(key) ?? {
+      line: {kind, type: positionType, levels: formatLevelRange(row), ...emptyCounts()},
+      row,
+    }
     add(found.line, row)
     add(total, row)
     groups.set(key, found)

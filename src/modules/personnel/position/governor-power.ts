@@ -31,7 +31,12 @@ const governorDecides: GovernorPower = {
   discipline: 'orders',
 }
 const managerialPowers: GovernorPower = {...informedOnly, salary: 'opinion'}
-const agencyDecides: GovernorPower = {appointment: 'agency', promotion: 'agency', salary: 'agency', discipline: 'agency'}
+const agencyDecides: GovernorPower = {
+  appointment: 'agency',
+  promotion: 'agency',
+  salary: 'agency',
+  discipline: 'agency',
+}
 
 const orderedLevels: Readonly<Record<string, readonly string[]>> = {
   วิชาการ: ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ'],

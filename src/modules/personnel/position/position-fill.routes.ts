@@ -7,7 +7,12 @@ import {positionsPath} from './position.ts'
 import {groupUnregisteredPositions} from './position-fill.store.ts'
 import {savePositionImportPreview} from './position-import.actions.ts'
 import {loadUsedPositionKeys} from './position-import.store.ts'
-import {checkPositionRows, positionsFromOfficialsPath, positionImportPath, positionIdentityKey} from './position-import.ts'
+import {
+  checkPositionRows,
+  positionIdentityKey,
+  positionImportPath,
+  positionsFromOfficialsPath,
+} from './position-import.ts'
 
 type Departments = Awaited<ReturnType<typeof groupUnregisteredPositions>>
 

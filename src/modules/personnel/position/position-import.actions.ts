@@ -1,37 +1,42 @@
 // Reads a table of posts and applies it to the register.
 import {type Caller, can, canSome, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
-import {type Column, isBlankOrDash, type TableForm, type Vocabulary, buildVocabulary} from '#lib/tables'
-import {listExportedHeadings, type ImportHandler, addRowNote, type UploadReference} from '#services/imports'
+import {buildVocabulary, type Column, isBlankOrDash, type TableForm, type Vocabulary} from '#lib/tables'
+import {addRowNote, type ImportHandler, listExportedHeadings, type UploadReference} from '#services/imports'
 import {isJobActive, type JobRunner, jobProgress, scheduleJob} from '#services/jobs'
 import {addYears, type Day} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {maxListImportRows} from '../workbook/listed.ts'
+import {maxListImportRows} from '../workbook/list-import.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import {alternativePersonnelHeadings} from '../workbook/officials-form.ts'
-import {staffCategoryVocabulary, positionLevelVocabulary, mayHaveLevel, splitTitleAndLevel, positionTypeVocabulary} from '../workbook/position-words.ts'
+import {
+  mayHaveLevel,
+  positionLevelVocabulary,
+  positionTypeVocabulary,
+  splitTitleAndLevel,
+  staffCategoryVocabulary,
+} from '../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {toImportUnits, unitVocabularies} from '../workbook/unit-words.ts'
+import {toImportUnits, unitVocabularies} from '../workbook/unit-vocabulary.ts'
 import {addPositions} from './position.actions.ts'
 import {positionRow} from './position.ts'
-import {positionImports, loadPositionsByKey, loadUsedPositionKeys} from './position-import.store.ts'
+import {loadPositionsByKey, loadUsedPositionKeys, positionImports} from './position-import.store.ts'
 import {
+  type AcceptedPositionRow,
   applyPositionsJob,
-  type PositionImportPreview,
   checkPositionRows,
-  positionImportColumns,
+  type ParsedPositionField,
   type PositionImportContext,
   type PositionImportField,
-  type ParsedPositionField,
+  type PositionImportPreview,
+  positionIdentityKey,
+  positionImportColumns,
   positionImportPath,
   positionImportsPath,
-  positionIdentityKey,
-  type AcceptedPositionRow,
 } from './position-import.ts'
 import {readPositionLevel} from './position-level.ts'
 import type {PositionImportTable} from './tables.ts'
-
 
 type Split = NonNullable<Column<ParsedPositionField>['split']>
 
@@ -57,7 +62,9 @@ const splitTitle: Split = (text, beside) => {
   const [first = '', ...higher] = text.replace(/\)\s*$/, '').split(rangeSeparator)
   const parts = splitTitleAndLevel(first)
   if (!parts || !higher.every(parseLevel) || !mayHaveLevel(beside('kind'))) return null
-  const own = [beside('levelLow'), beside('levelHigh')].flatMap((each = '') => each.split(rangeSeparator)).filter(Boolean)
+  const own = [beside('levelLow'), beside('levelHigh')]
+    .flatMap((each = '') => each.split(rangeSeparator))
+    .filter(Boolean)
   if (own.length > 0 && !own.some((each) => parseLevel(each) === parseLevel(parts.level))) return null
   return {title: parts.title, levelLow: [parts.level, ...higher].join('/')}
 }
@@ -83,7 +90,11 @@ const administrationLabels: Vocabulary = {
     listExportedHeadings('position.administration.unknown').includes(text) ? '' : administrations.read(text, within),
 }
 
-const column = (field: PositionImportField, kind: Column['kind'], more: Partial<Column<ParsedPositionField>>): Column<ParsedPositionField> => ({
+const column = (
+  field: PositionImportField,
+  kind: Column['kind'],
+  more: Partial<Column<ParsedPositionField>>,
+): Column<ParsedPositionField> => ({
   field,
   heading: positionImportColumns.headings[field],
   needed: positionImportColumns.required.includes(field),
@@ -113,11 +124,26 @@ export function positionsForm(units: readonly ImportUnit[], today: Day): TableFo
       },
       column('kind', staffCategoryVocabulary, {also: alternativePersonnelHeadings.personnelType, between: true}),
       column('number', 'code', {also: [...alternativePersonnelHeadings.positionNumber, 'เลขที่'], key: true}),
-      column('title', 'term', {also: ['ตำแหน่ง', ...alternativePersonnelHeadings.positionTitle, 'สายงาน'], key: true, split: splitTitle}),
-      column('positionType', positionTypeVocabulary, {also: alternativePersonnelHeadings.positionType, between: true, applies}),
+      column('title', 'term', {
+        also: ['ตำแหน่ง', ...alternativePersonnelHeadings.positionTitle, 'สายงาน'],
+        key: true,
+        split: splitTitle,
+      }),
+      column('positionType', positionTypeVocabulary, {
+        also: alternativePersonnelHeadings.positionType,
+        between: true,
+        applies,
+      }),
       column('levelLow', positionLevelVocabulary, {
         ...level,
-        also: ['ระดับขั้นต่ำ', 'ตั้งแต่ระดับ', 'กรอบระดับ', 'กรอบระดับตำแหน่ง', 'ระดับ', ...alternativePersonnelHeadings.positionLevel],
+        also: [
+          'ระดับขั้นต่ำ',
+          'ตั้งแต่ระดับ',
+          'กรอบระดับ',
+          'กรอบระดับตำแหน่ง',
+          'ระดับ',
+          ...alternativePersonnelHeadings.positionLevel,
+        ],
         holds: (text) => text.split(rangeSeparator).some(parseLevel),
         split: splitRange,
       }),
@@ -145,7 +171,10 @@ const isAsStored = (post: object, stored: Record<string, unknown> | undefined): 
  * Builds the upload handler that turns a workbook of positions into an import preview.
  * @throws Refusal `forbidden`
  */
-export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<ImportHandler<ParsedPositionField>> {
+export async function positionsIntake(
+  {db, clock}: Deps,
+  {actor, ability}: Caller,
+): Promise<ImportHandler<ParsedPositionField>> {
   if (!canSome(ability, 'edit', 'Position')) throw forbidden()
   const units = toImportUnits(await allUnits(db), (unitId) => can(ability, 'edit', 'Position', {unitId}))
   const directory = await unitDirectory(db)

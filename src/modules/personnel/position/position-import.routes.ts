@@ -3,7 +3,7 @@ import {forbidden, type Message, orNotFound, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {decodeRowPosition} from '#lib/tables'
 import {loadTimeline} from '#services/history'
-import {buildImportPanel, buildImportFormOptions, findUploadedTable, parsePreviewVersion} from '#services/imports'
+import {buildImportFormOptions, buildImportPanel, findUploadedTable, parsePreviewVersion} from '#services/imports'
 import {isJobActive, type JobProgress, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
@@ -18,19 +18,25 @@ import {
   sendWorkbook,
   translatorFor,
 } from '#web'
-import {translateRowProblems, describeUnansweredQuestions, listUploadField, paginatePreviewRows, listUploadPage} from '../workbook/listed.page.ts'
+import {
+  describeUnansweredQuestions,
+  listUploadField,
+  listUploadPage,
+  paginatePreviewRows,
+  translateRowProblems,
+} from '../workbook/list-import.page.ts'
 import {formatLevelRange, positionsPath} from './position.ts'
 import {schedulePositionImport} from './position-import.actions.ts'
 import {positionImports} from './position-import.store.ts'
 import {
+  type AcceptedPositionRow,
+  type PositionImportField,
   type PositionImportPreview,
   positionImportColumns,
-  type PositionImportField,
-  positionImportHeadings,
   positionImportFields,
+  positionImportHeadings,
   positionImportPath,
   positionImportsPath,
-  type AcceptedPositionRow,
   type RejectedPositionRow,
 } from './position-import.ts'
 import type {PositionImportTable} from './tables.ts'

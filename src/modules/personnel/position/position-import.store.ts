@@ -1,6 +1,6 @@
 import {entity, type Reader, readInBatches} from '#core'
 import {pluckIds} from '#lib'
-import {positionImportPath, positionIdentityKey} from './position-import.ts'
+import {positionIdentityKey, positionImportPath} from './position-import.ts'
 import {listPositionsByNumber} from './position-link.store.ts'
 
 /** The entity for position imports. The user who uploaded the workbook may read its audit events. */

@@ -1,12 +1,12 @@
 // Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
 
 import type {Message, Problem} from '#lib'
-import {cleanCell, type RowNote, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
+import {cleanCell, formatRowPositions, type ParsedTable, type RowNote, type TableRow} from '#lib/tables'
 import {type Day, numberKey} from '#thai'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
-import {type ListImportColumns, type RowProblem, mergeRowProblems} from '../workbook/listed.ts'
-import {validatePositionLevels, newPositionFields, type PositionInput} from './position.fields.ts'
+import {type ListImportColumns, mergeRowProblems, type RowProblem} from '../workbook/list-import.ts'
+import {newPositionFields, type PositionInput, validatePositionLevels} from './position.fields.ts'
 import {positionsPath} from './position.ts'
 import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
 
@@ -56,8 +56,15 @@ export type PositionImportContext = {
   isKnown?(post: PositionInput): boolean
 }
 
-export const positionIdentityKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
-  [kind, department, numberKey(number)].join('\n')
+export const positionIdentityKey = ({
+  kind,
+  department,
+  number,
+}: {
+  kind: string
+  department: string
+  number: string
+}): string => [kind, department, numberKey(number)].join('\n')
 
 /** Converts a workbook row to the input of the position form, inferring a missing position type from the level. */
 function formInputOf({values}: TableRow<ParsedPositionField>) {

@@ -21,7 +21,9 @@ export const levelsByPositionType = {
 export type PositionLevel = (typeof levelsByPositionType)[PositionType][number]
 
 /** Each level once, although ต้น and สูง belong to two types. */
-export const positionLevels: readonly PositionLevel[] = [...new Set(positionTypes.flatMap((type) => levelsByPositionType[type]))]
+export const positionLevels: readonly PositionLevel[] = [
+  ...new Set(positionTypes.flatMap((type) => levelsByPositionType[type])),
+]
 
 /** Codes that mean the same in every system (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}

@@ -5,7 +5,7 @@ import {numberKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
 import {positionNumberSortKey} from './position.ts'
-import {staffCategoryNumberKey, type PositionReference, positionTitlesMatch} from './position-link.ts'
+import {type PositionReference, positionTitlesMatch, staffCategoryNumberKey} from './position-link.ts'
 import type {PositionTable} from './tables.ts'
 
 const columns = ['id', 'kind', 'number', 'title', 'unitId', 'ministry', 'department', 'abolishedOn'] as const
@@ -34,13 +34,18 @@ export async function listPositionsByNumber(db: Reader, numbers: readonly string
  * unit is in the official's department. Failing that, a position of the same ministry counts if its department has
  * positions in the official's office, or if the official is seconded and has its title.
  */
-export async function loadPositionCandidates(db: Reader, named: readonly PositionReference[]): Promise<(one: PositionReference) => PositionCandidates> {
+export async function loadPositionCandidates(
+  db: Reader,
+  named: readonly PositionReference[],
+): Promise<(one: PositionReference) => PositionCandidates> {
   const posts = await listPositionsByNumber(
     db,
     named.flatMap(({positionNumber}) => positionNumber ?? []),
   )
   if (posts.length === 0) return () => ({own: [], others: []})
-  const byNumber = Map.groupBy(posts, ({kind, number}) => staffCategoryNumberKey({personnelType: kind, positionNumber: number}))
+  const byNumber = Map.groupBy(posts, ({kind, number}) =>
+    staffCategoryNumberKey({personnelType: kind, positionNumber: number}),
+  )
   const units = await allUnits(db)
   const departments = mapUnitsToDepartments(units)
   const ministries = new Map(units.map(({id, ministry}) => [id, ministry]))
@@ -63,7 +68,11 @@ export async function loadPositionCandidates(db: Reader, named: readonly Positio
  * Finds where the departments of these positions have any positions, as pairs of a department name and a unit group key
  * from `departments`.
  */
-async function loadDepartmentLocations(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
+async function loadDepartmentLocations(
+  db: Reader,
+  posts: readonly NumberedPost[],
+  departments: ReadonlyMap<string, string>,
+) {
   const rows = await readInBatches(new Set(posts.map(({department}) => department)), (batch) =>
     db
       .selectFrom('position')
@@ -84,7 +93,10 @@ export function pickMatchingPosition({own}: PositionCandidates, title: string | 
 }
 
 /** Loads the positions for several postings, and returns a function that gives each posting's position id or null. */
-export async function createPositionResolver(db: Reader, named: readonly PositionReference[]): Promise<(one: PositionReference) => string | null> {
+export async function createPositionResolver(
+  db: Reader,
+  named: readonly PositionReference[],
+): Promise<(one: PositionReference) => string | null> {
   const candidates = await loadPositionCandidates(db, named)
   return (one) => pickMatchingPosition(candidates(one), one.positionTitle)?.id ?? null
 }

@@ -1,12 +1,19 @@
 import type {Translate} from '#core'
 import {formatDay, fullName, type Lang} from '#thai'
-import {pageHead, buildPager, withQuery} from '#web'
+import {buildPager, pageHead, withQuery} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {buildPositionTabs} from './establishment.page.ts'
 import {formatLevelRange, type Occupancy, positionPath, positionsPath} from './position.ts'
 import {positionImportsPath} from './position-import.ts'
-import {positionFilterNames, positionFilterChoices, encodeKeysetCursor, positionFilterToParams, type PositionFilter, positionListPageSize} from './position-list.ts'
+import {
+  encodeKeysetCursor,
+  type PositionFilter,
+  positionFilterChoices,
+  positionFilterNames,
+  positionFilterToParams,
+  positionListPageSize,
+} from './position-list.ts'
 import type {PositionWithHolders} from './read-positions.ts'
 import type {PositionColumns} from './tables.ts'
 
@@ -23,8 +30,9 @@ export const occupancyBadge = (state: Occupancy, t: Translate) => ({
 })
 
 /** Formats a position's type and range of levels. */
-export const formatPositionTypeAndLevels = (row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>): string =>
-  [row.positionType, formatLevelRange(row)].filter(Boolean).join(' ')
+export const formatPositionTypeAndLevels = (
+  row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>,
+): string => [row.positionType, formatLevelRange(row)].filter(Boolean).join(' ')
 
 type PositionListPageData = {
   shown: PositionWithHolders[]
@@ -112,7 +120,10 @@ export const formatWorksElsewhereNote = (unit: string | undefined, t: Translate)
   t('position.worksElsewhere', {unit: unit ?? t('position.otherUnit')})
 
 function chipsOf(filter: PositionFilter, directory: UnitDirectory, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: withQuery(positionsPath, positionFilterToParams(filter, name))})
+  const chip = (name: string, label: string) => ({
+    label,
+    href: withQuery(positionsPath, positionFilterToParams(filter, name)),
+  })
   return [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...(filter.ministry ? [chip('ministry', filter.ministry)] : []),

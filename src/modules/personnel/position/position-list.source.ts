@@ -7,7 +7,7 @@ import {agencyColumn} from '../list-columns.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {occupancies} from './position.ts'
 import {levelsByPositionType, type PositionLevel, positionTypes} from './position-level.ts'
-import {resolvePositionOccupancy, formatPositionTypeAndLevels} from './position-list.page.ts'
+import {formatPositionTypeAndLevels, resolvePositionOccupancy} from './position-list.page.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type PositionsParams, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 

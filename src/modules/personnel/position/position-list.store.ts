@@ -34,7 +34,9 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
     )
   if (state === 'occupied') query = query.where(isPositionOccupied)
   if (state === 'vacant' || state === 'frozen')
-    query = query.where((where) => where.not(isPositionOccupied(where))).where('position.frozen', '=', state === 'frozen' ? 1 : 0)
+    query = query
+      .where((where) => where.not(isPositionOccupied(where)))
+      .where('position.frozen', '=', state === 'frozen' ? 1 : 0)
   const sought = searchText(stripThousandsSeparators(text))
   return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))
 }

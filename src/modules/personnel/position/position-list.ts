@@ -11,7 +11,12 @@ export const positionListPageSize = 50
 export const positionSortOrders = ['number', 'title'] as const
 
 /** The allowed values of each fixed-choice filter, by query parameter name. */
-export const positionFilterChoices = {kind: personnelTypes, type: positionTypes, level: positionLevels, state: occupancies} as const
+export const positionFilterChoices = {
+  kind: personnelTypes,
+  type: positionTypes,
+  level: positionLevels,
+  state: occupancies,
+} as const
 export type PositionFilterName = keyof typeof positionFilterChoices
 export const positionFilterNames = Object.keys(positionFilterChoices) as PositionFilterName[]
 
@@ -37,7 +42,10 @@ export function readPositionFilter(query: OfficialListParams): PositionFilter {
 }
 
 /** Converts the filter to query parameters, omitting the parameter named `without`. */
-export function positionFilterToParams({text, unit, ministry, only, order}: PositionFilter, without = ''): [string, string][] {
+export function positionFilterToParams(
+  {text, unit, ministry, only, order}: PositionFilter,
+  without = '',
+): [string, string][] {
   const all = Object.entries({q: text, unit, ministry, ...only, order: order === 'number' ? '' : order})
   return all.filter(([name, value]) => value !== '' && name !== without)
 }

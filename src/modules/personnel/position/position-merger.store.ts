@@ -1,5 +1,5 @@
 import {inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
-import {pluckIds, newId} from '#lib'
+import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {PositionStateTable} from './tables.ts'
 
@@ -26,7 +26,11 @@ type Move = {to: string; since: Day; now: string; by: string}
  * Moves positions to the unit `to` from the date `since`, in bulk. A position whose latest state starts on or after
  * that date moves from the start of that state.
  */
-export async function reassignPositionsToUnit(db: Writer, posts: {id: string}[], {to, since, now, by}: Move): Promise<void> {
+export async function reassignPositionsToUnit(
+  db: Writer,
+  posts: {id: string}[],
+  {to, since, now, by}: Move,
+): Promise<void> {
   await inBatches(pluckIds(posts), async (batch) => {
     const states = await db
       .selectFrom('positionState')

@@ -6,15 +6,21 @@ import {visibleUnit} from '../unit/unit.store.ts'
 import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
 import {
   insertInitialPositionStates,
-  loadPositionHoldings,
   insertPositionState,
-  loadLatestPositionState,
   linkPositionHolders,
-  positions,
   listPositionStates,
+  loadLatestPositionState,
+  loadPositionHoldings,
+  positions,
   supersedePositionState,
 } from './position.store.ts'
-import {pickPositionColumns, validatePositionChangeDate, derivePositionColumns, type NewPosition, positionRow} from './position.ts'
+import {
+  derivePositionColumns,
+  type NewPosition,
+  pickPositionColumns,
+  positionRow,
+  validatePositionChangeDate,
+} from './position.ts'
 import {listPositionsByNumber} from './position-link.store.ts'
 import {lockUnitPositions, reassignPositionsToUnit} from './position-merger.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
@@ -29,7 +35,10 @@ export async function addPositions(tx: Tx, rows: readonly NewPosition[], since: 
 
 /** Adds a post. @returns its id @throws Refusal forbidden; invalid at `unitId`, `since`, `number` */
 export async function createPosition(tx: Tx, {since, ...input}: PositionInput & {since: Day | null}): Promise<string> {
-  const wrong = [...(await unitProblems(tx, input.unitId, null)), since && validatePositionChangeDate(since, null, tx.today)]
+  const wrong = [
+    ...(await unitProblems(tx, input.unitId, null)),
+    since && validatePositionChangeDate(since, null, tx.today),
+  ]
   assertNoProblems([...wrong, await numberProblem(tx, input, null)])
   const [id] = await rejectDuplicateNumber(addPositions(tx, [positionRow(input, tx.now)], since))
   return String(id)
@@ -137,11 +146,17 @@ export const positionChangeCorrection = positions.correction({
     // that change.
     const source = row.abolishedOn ? last : previous
     if (!source) throw invalidField('manner', 'personnel.mistake.first')
-    const changes = {...pickPositionColumns(source), ...derivePositionColumns(source), abolishedOn: null, changedAt: tx.now}
+    const changes = {
+      ...pickPositionColumns(source),
+      ...derivePositionColumns(source),
+      abolishedOn: null,
+      changedAt: tx.now,
+    }
     const restored = {...row, ...changes}
     if ((await unitProblems(tx, source.unitId, null)).length > 0 || (await numberProblem(tx, restored, row)))
       throw conflict('personnel.mistake.placeGone')
-    if (previous && !hasChangedFields(previous, pickPositionColumns(source))) await supersedePositionState(tx.db, last.id, tx.now)
+    if (previous && !hasChangedFields(previous, pickPositionColumns(source)))
+      await supersedePositionState(tx.db, last.id, tx.now)
     else await insertPositionState(tx.db, restored, {...recorded, from: last.validFrom})
     await rejectDuplicateNumber(positions.change(tx, row, changes, 'taken-back', more))
     await linkPositionHolders(tx.db, [source.number])
@@ -178,7 +193,10 @@ async function rejectDuplicateNumber<T>(done: Promise<T>): Promise<T> {
 }
 
 /** Moves the posts of a merged unit to the other unit. */
-export async function moveMergedUnitPositions(tx: Tx, {from, to, since}: {from: string; to: string; since: Day}): Promise<void> {
+export async function moveMergedUnitPositions(
+  tx: Tx,
+  {from, to, since}: {from: string; to: string; since: Day},
+): Promise<void> {
   const posts = await lockUnitPositions(tx.db, from)
   await reassignPositionsToUnit(tx.db, posts, {to, since, now: tx.now, by: tx.actor.name})
   for (const {id} of posts)

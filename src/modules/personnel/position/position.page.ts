@@ -1,5 +1,5 @@
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {listOfficialEntries} from '../entry/entry.store.ts'
@@ -8,11 +8,11 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {unitsPath} from '../unit/unit.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
-import {governorActs, governorPowerReasonKey, governorPower, governorPowerForLevelRange} from './governor-power.ts'
+import {governorActs, governorPower, governorPowerForLevelRange, governorPowerReasonKey} from './governor-power.ts'
 import {type PositionHolding, vacantSince} from './occupancy.ts'
 import {positions} from './position.store.ts'
 import {formatLevelRange, positionPath, positionsPath} from './position.ts'
-import {formatWorksElsewhereNote, resolvePositionOccupancy, occupancyBadge} from './position-list.page.ts'
+import {formatWorksElsewhereNote, occupancyBadge, resolvePositionOccupancy} from './position-list.page.ts'
 import type {PositionHolder} from './read-positions.ts'
 import type {PositionColumns, PositionStateTable, PositionTable} from './tables.ts'
 
@@ -42,7 +42,9 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
       row.abolishedOn === null
         ? occupancyBadge(resolvePositionOccupancy({row, holders}), t)
         : {tone: 'neutral', label: t('position.abolished')},
-    lead: [row.kind, row.positionType, formatLevelRange(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
+    lead: [row.kind, row.positionType, formatLevelRange(row), directory.get(row.unitId)?.label]
+      .filter(Boolean)
+      .join(' · '),
     change: canEdit ? `${path}/change` : null,
     menu: canEdit ? [link(row.frozen === 1 ? 'release' : 'freeze', 'lock'), link('abolition', 'trash')] : [],
     holders: holders.map(({official, unitId}) => ({
@@ -93,7 +95,12 @@ export const displayedPositionFields = [
   'payer',
 ] as const
 
-function shownValue(row: PositionColumns, field: (typeof displayedPositionFields)[number], directory: UnitDirectory, t: Translate) {
+function shownValue(
+  row: PositionColumns,
+  field: (typeof displayedPositionFields)[number],
+  directory: UnitDirectory,
+  t: Translate,
+) {
   if (field === 'unitId') return directory.get(row.unitId)?.label ?? null
   if (field === 'administration') return t(`position.administration.${row.administration ?? 'unknown'}`)
   return row[field]
@@ -138,7 +145,6 @@ function describeGovernorPower(row: PositionTable, holders: PositionHolder[], t:
     fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
   )
 }
-
 
 /**
  * Builds the personnel file's panel about the official's numbered position and the governor's authority over them. It

@@ -4,11 +4,21 @@ import type {WrittenCell} from '#lib/sheets'
 import {loadTimeline} from '#services/history'
 import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, correctionForm, formGroup, idParam, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  formGroup,
+  getPageReader,
+  idParam,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {checkLatestChange, describeLatestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {type UnitDirectory, unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
+import {resolveExportUnitId, type UnitDirectory, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
@@ -17,15 +27,32 @@ import {
   positionChangeCorrection,
   releasePosition,
 } from './position.actions.ts'
-import {positionChangeFields, validatePositionLevels, positionStatusChangeFields, newPositionFields} from './position.fields.ts'
-import {positionPage, displayedPositionFields} from './position.page.ts'
-import {loadCurrentPositionHolders, loadPositionHoldings, loadLatestPositionState, loadVisibleOfficialNames, positions, listPositionStates} from './position.store.ts'
+import {
+  newPositionFields,
+  positionChangeFields,
+  positionStatusChangeFields,
+  validatePositionLevels,
+} from './position.fields.ts'
+import {displayedPositionFields, positionPage} from './position.page.ts'
+import {
+  listPositionStates,
+  loadCurrentPositionHolders,
+  loadLatestPositionState,
+  loadPositionHoldings,
+  loadVisibleOfficialNames,
+  positions,
+} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {resolvePositionOccupancy, positionFilters, positionsPage} from './position-list.page.ts'
+import {positionFilters, positionsPage, resolvePositionOccupancy} from './position-list.page.ts'
 import {positionsSource} from './position-list.source.ts'
 import {countPositions, listPositionMinistries} from './position-list.store.ts'
-import {type KeysetCursor, positionListPageSize, decodeKeysetCursor} from './position-list.ts'
-import {readPositions, parsePositionListRequest, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
+import {decodeKeysetCursor, type KeysetCursor, positionListPageSize} from './position-list.ts'
+import {
+  type PositionWithHolders,
+  parsePositionListRequest,
+  readPositions,
+  withPositionHolders,
+} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
 
 const batchSize = 500

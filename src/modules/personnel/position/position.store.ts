@@ -4,12 +4,12 @@ import {
   type Action,
   cached,
   cachedQuery,
+  canOnMatchingRows,
   columnContains,
   entity,
   inBatches,
   insertMany,
   type Reader,
-  canOnMatchingRows,
   readInBatches,
   visible,
   type Writer,
@@ -19,10 +19,16 @@ import {newId} from '#lib'
 import {type Day, searchText} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {deriveUnitHeadTitle} from './head-title.ts'
-import {type PositionHolding, listPositionHoldings, isHoldingActiveOn, type PostingRow, type StatusRow} from './occupancy.ts'
+import {
+  isHoldingActiveOn,
+  listPositionHoldings,
+  type PositionHolding,
+  type PostingRow,
+  type StatusRow,
+} from './occupancy.ts'
 import {pickPositionColumns, positionPath} from './position.ts'
 import {createPositionResolver} from './position-link.store.ts'
-import {type PositionReference, listPositionNumberSpellings} from './position-link.ts'
+import {listPositionNumberSpellings, type PositionReference} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
 
 /** The entity for numbered positions. Anyone who may read a position may also read its audit events. */
@@ -72,7 +78,11 @@ const stateRow = (row: Post, {from, reason, now, by}: Recorded): PositionStateTa
 })
 
 /** Writes the first state of new posts, and links the officials whose postings already have the number. */
-export async function insertInitialPositionStates(db: Writer, rows: readonly Post[], recorded: Recorded): Promise<void> {
+export async function insertInitialPositionStates(
+  db: Writer,
+  rows: readonly Post[],
+  recorded: Recorded,
+): Promise<void> {
   await insertMany(
     db,
     'positionState',
@@ -125,7 +135,11 @@ export async function listPositionNumbersWithCommas(db: Reader): Promise<string[
  * Links an official to the position that their number refers to, together with any of their unlinked postings that
  * refer to the same position.
  */
-async function link(db: Writer, official: PositionReference & {id: string}, postOf: (one: PositionReference) => string | null): Promise<void> {
+async function link(
+  db: Writer,
+  official: PositionReference & {id: string},
+  postOf: (one: PositionReference) => string | null,
+): Promise<void> {
   const positionId = postOf(official)
   if (positionId === null) return
   await db.updateTable('official').set({positionId}).where('id', '=', official.id).execute()
@@ -219,7 +233,6 @@ export async function loadVisibleOfficialNames(db: Reader, ability: Ability, ids
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-
 /**
  * A position with its holder on a date, for modules whose records belong to a position rather than a person. `heads`
  * means that the holder heads the unit, so anyone acting for that head also acts in this position.
@@ -233,7 +246,11 @@ const postRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 )
 
 /** Loads these positions with their holders on a date. `officialId` is null for a position that was vacant. */
-export async function loadPositionHoldersOnDate(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
+export async function loadPositionHoldersOnDate(
+  db: Reader,
+  ids: readonly string[],
+  day: Day,
+): Promise<Map<string, PostOnDay>> {
   const found = new Map<string, PostOnDay>()
   if (ids.length === 0) return found
   const holdings = await loadPositionHoldings(db, [...ids])
@@ -257,7 +274,13 @@ const selectPermittedPositions = (db: Reader, ability: Ability, action: Action<'
     .where(visible(ability, action, 'Position', 'position'))
 
 /** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
-export const searchPermittedPositions = (db: Reader, ability: Ability, action: Action<'Position'>, text: string, limit: number) =>
+export const searchPermittedPositions = (
+  db: Reader,
+  ability: Ability,
+  action: Action<'Position'>,
+  text: string,
+  limit: number,
+) =>
   selectPermittedPositions(db, ability, action)
     .where(({ref}) => columnContains(ref('position.searchText'), searchText(text)))
     .orderBy('position.sortKey')

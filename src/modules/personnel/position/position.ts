@@ -67,7 +67,10 @@ export const positionRow = (
 }
 
 /** A level in words, or a range from the lower to the higher one. */
-export function formatLevelRange({levelLow, levelHigh}: Pick<PositionColumns, 'levelLow' | 'levelHigh'>): string | null {
+export function formatLevelRange({
+  levelLow,
+  levelHigh,
+}: Pick<PositionColumns, 'levelLow' | 'levelHigh'>): string | null {
   if (levelLow === null || levelHigh === null || levelLow === levelHigh) return levelLow ?? levelHigh
   return `${levelLow}/${levelHigh}`
 }

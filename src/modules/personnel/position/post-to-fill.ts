@@ -2,7 +2,7 @@
 import {lockRow, type Tx, type Writer} from '#core'
 import type {Problem} from '#lib'
 import {type Day, fullName} from '#thai'
-import {type PositionHolding, isHoldingActiveOn} from './occupancy.ts'
+import {isHoldingActiveOn, type PositionHolding} from './occupancy.ts'
 import {loadPositionHoldings, loadVisibleOfficialNames} from './position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from './position-link.store.ts'
 import type {PositionReference} from './position-link.ts'
@@ -23,7 +23,9 @@ export async function validatePositionAvailable(tx: Tx, {named, officialId, sinc
   const post = await lockForUpdate(tx.db, id)
   if (post.frozen === 1) return [problem('frozen')]
   const holdings = (await loadPositionHoldings(tx.db, [id])).get(id) ?? []
-  const others = holdings.filter((each) => each.officialId !== officialId && conflictsWithPosting(each, since, tx.today))
+  const others = holdings.filter(
+    (each) => each.officialId !== officialId && conflictsWithPosting(each, since, tx.today),
+  )
   const [other] = others
   if (!other) return []
   const official = (await loadVisibleOfficialNames(tx.db, tx.ability, [other.officialId])).get(other.officialId)

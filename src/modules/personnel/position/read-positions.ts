@@ -10,7 +10,9 @@ import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type KeysetCursor, type PositionFilter, readPositionFilter} from './position-list.ts'
 import type {PositionTable} from './tables.ts'
 
-export type PositionHolder = NonNullable<Awaited<ReturnType<typeof loadCurrentPositionHolders>> extends Map<string, infer H> ? H : never>[number]
+export type PositionHolder = NonNullable<
+  Awaited<ReturnType<typeof loadCurrentPositionHolders>> extends Map<string, infer H> ? H : never
+>[number]
 export type PositionWithHolders = {row: PositionTable; holders: PositionHolder[]; since: string | null}
 
 export type PositionsParams = {filter: PositionFilter; directory: UnitDirectory; asks: PositionListQuery}

@@ -4,13 +4,18 @@ import type {Reader} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
-import {staffCategoryNumberKey, listPositionNumberSpellings} from './position-link.ts'
+import {listPositionNumberSpellings, staffCategoryNumberKey} from './position-link.ts'
 
 /**
  * An official who has a position number. `unitId` is the linked position's unit if there is one, because the official
  * may work elsewhere.
  */
-export type PositionNumberHolder = {personnelType: string; positionNumber: string | null; positionId: string | null; unitId: string}
+export type PositionNumberHolder = {
+  personnelType: string
+  positionNumber: string | null
+  positionId: string | null
+  unitId: string
+}
 
 /** Builds a key that is equal for officials with the same department, staff category and position number. */
 export const departmentPositionKey = (holder: PositionNumberHolder, departments: ReadonlyMap<string, string>): string =>
@@ -20,8 +25,10 @@ export const departmentPositionKey = (holder: PositionNumberHolder, departments:
  * Whether two officials with the same position number share a position. They do unless they are linked to different
  * registered positions.
  */
-export const holdSamePosition = (one: Pick<PositionNumberHolder, 'positionId'>, other: Pick<PositionNumberHolder, 'positionId'>): boolean =>
-  one.positionId === null || other.positionId === null || one.positionId === other.positionId
+export const holdSamePosition = (
+  one: Pick<PositionNumberHolder, 'positionId'>,
+  other: Pick<PositionNumberHolder, 'positionId'>,
+): boolean => one.positionId === null || other.positionId === null || one.positionId === other.positionId
 
 const homeUnit = sql<string>`coalesce(${sql.ref('position.unitId')}, ${sql.ref('official.unitId')})`
 
@@ -41,11 +48,16 @@ export async function isPostShared(
   official: {positionNumber: string | null; nationalIdIndex: string},
 ): Promise<boolean> {
   if (official.positionNumber === null) return false
-  const all = await holders(db).where('positionNumber', 'in', listPositionNumberSpellings(official.positionNumber)).execute()
+  const all = await holders(db)
+    .where('positionNumber', 'in', listPositionNumberSpellings(official.positionNumber))
+    .execute()
   const own = all.find(({nationalIdIndex}) => nationalIdIndex === official.nationalIdIndex)
   if (!own || all.length === 1) return false
   const departments = mapUnitsToDepartments(await allUnits(db))
   return all.some(
-    (other) => other !== own && departmentPositionKey(other, departments) === departmentPositionKey(own, departments) && holdSamePosition(own, other),
+    (other) =>
+      other !== own &&
+      departmentPositionKey(other, departments) === departmentPositionKey(own, departments) &&
+      holdSamePosition(own, other),
   )
 }

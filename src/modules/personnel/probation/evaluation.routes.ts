@@ -10,7 +10,7 @@ import {type EvaluationChoice, listProbationEvaluationChoices, saveProbationEval
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
 import {probationStageKey} from './occurrences.ts'
-import {probationEvaluationPath, evaluationStages, countRequiredEvaluations, probationLaw} from './probation.ts'
+import {countRequiredEvaluations, evaluationStages, probationEvaluationPath, probationLaw} from './probation.ts'
 
 const fields = {
   evaluation: field.reference(),
@@ -50,7 +50,10 @@ export function probationEvaluationRoutes(router: Routes, deps: Deps): void {
     fields,
     widgets: ({probations}, t) => ({
       evaluation: {
-        options: listProbationEvaluationChoices(probations).map((choice) => ({value: choice.value, label: choiceLabel(choice, t)})),
+        options: listProbationEvaluationChoices(probations).map((choice) => ({
+          value: choice.value,
+          label: choiceLabel(choice, t),
+        })),
       },
     }),
     suggest: async ({probations}, ctx) =>

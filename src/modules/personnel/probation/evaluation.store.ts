@@ -16,7 +16,11 @@ export const readProbationEvaluations = (db: Reader, officialIds: string[]) =>
   )
 
 /** Keeps the evaluations with their probation when its first day is corrected. The caller records the event. */
-export async function moveProbationEvaluations(tx: Tx, before: OfficialTable, {onProbationSince}: OfficialTable): Promise<void> {
+export async function moveProbationEvaluations(
+  tx: Tx,
+  before: OfficialTable,
+  {onProbationSince}: OfficialTable,
+): Promise<void> {
   if (!before.onProbationSince || !onProbationSince || before.onProbationSince === onProbationSince) return
   for (const row of await readProbationEvaluations(tx.db, [before.id]))
     if (row.probationSince === before.onProbationSince)

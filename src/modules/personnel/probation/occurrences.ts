@@ -2,7 +2,7 @@
 import type {Facts, LawNumbers, Occurrence} from '#core/rules'
 import type {Day} from '#thai'
 import type {Probation, ProbationEvaluation} from './history.ts'
-import {evaluationStages, countRequiredEvaluations} from './probation.ts'
+import {countRequiredEvaluations, evaluationStages} from './probation.ts'
 
 const stageNames = {
   initial: '',

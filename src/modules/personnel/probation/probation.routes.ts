@@ -1,25 +1,25 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {isUnconfirmedCertainty} from '#core/rules'
-import {pluckIds, notFound} from '#lib'
+import {notFound, pluckIds} from '#lib'
 import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
 import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
-import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../day-place.ts'
+import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
 import {officialExportEvent} from '../official/list/list.export.ts'
 import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
-import {officialPath, officialsPath, formatPositionName} from '../official/official.ts'
+import {formatPositionName, officialPath, officialsPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial, type PendingOrdersByOfficial} from '../order/list/list.store.ts'
-import {orderPath, newOrderForOfficialPath} from '../order/order.ts'
+import {newOrderForOfficialPath, orderPath} from '../order/order.ts'
 import {type UnitDirectory, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {type ProbationListItem, probationsSource} from './probation.source.ts'
 import {listProbationers, type ProbationRow} from './probation.store.ts'
 import {
-  probationEvaluationPath,
   calculateProbationSchedule,
-  probationFilterToParams,
   type ProbationFilter,
   type ProbationLaw,
   type ProbationTab,
+  probationEvaluationPath,
+  probationFilterToParams,
   probationLaw,
   probationsPath,
   probationTabs,
@@ -35,7 +35,12 @@ const buildSortedProbations = (rows: readonly ProbationRow[], law: ProbationLaw,
   rows
     .map((row) => {
       const evaluations = calculateProbationSchedule(row, law)
-      return {...row, evaluations, standing: resolveProbationStatus(evaluations, today), day: evaluations.next ?? nothingDue}
+      return {
+        ...row,
+        evaluations,
+        standing: resolveProbationStatus(evaluations, today),
+        day: evaluations.next ?? nothingDue,
+      }
     })
     .sort(compareByDueDate)
 
@@ -61,7 +66,12 @@ type PageContext = {
   t: Translate
 }
 
-function probationsPage(all: readonly ProbationListItem[], shown: ProbationListItem[], later: boolean, reading: PageContext) {
+function probationsPage(
+  all: readonly ProbationListItem[],
+  shown: ProbationListItem[],
+  later: boolean,
+  reading: PageContext,
+) {
   const {filter, directory, ability, t} = reading
   const fields = probationFilterToParams(filter)
   const last = shown.at(-1)
@@ -99,7 +109,11 @@ function probationsPage(all: readonly ProbationListItem[], shown: ProbationListI
 }
 
 /** The heading above a row if a new month begins there or the overdue ones end; otherwise null. */
-function sectionHeading(row: ProbationListItem, above: ProbationListItem | undefined, {lang, t}: PageContext): string | null {
+function sectionHeading(
+  row: ProbationListItem,
+  above: ProbationListItem | undefined,
+  {lang, t}: PageContext,
+): string | null {
   const textOf = ({standing, day}: ProbationListItem) =>
     standing === 'coming'
       ? t('personnel.probation.month', {month: formatMonth(day, lang)})

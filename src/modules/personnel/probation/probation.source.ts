@@ -1,13 +1,14 @@
 // The columns by which the probation calendar can be sorted and counted.
 import type {Translate} from '#core'
 import type {ListSource} from '#services/lists'
-import type {DateCursor} from '../day-place.ts'
+import type {DateCursor} from '../date-cursor.ts'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {ProbationRow} from './probation.store.ts'
 import {type ProbationSchedule, type ProbationTab, probationTabs} from './probation.ts'
 
-export type ProbationListItem = ProbationRow & DateCursor & {evaluations: ProbationSchedule; standing: Exclude<ProbationTab, 'all'>}
+export type ProbationListItem = ProbationRow &
+  DateCursor & {evaluations: ProbationSchedule; standing: Exclude<ProbationTab, 'all'>}
 
 export const probationsSource = (
   rows: readonly ProbationListItem[],

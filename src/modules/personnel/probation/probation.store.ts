@@ -31,7 +31,8 @@ const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =
 )
 
 /** Counts the officials on probation, grouped by start date, number of evaluations and extensions. */
-export const probationCounts = (db: Reader, ability: Ability) => countByProgress(db, {rows: visibleProbationers(ability)})
+export const probationCounts = (db: Reader, ability: Ability) =>
+  countByProgress(db, {rows: visibleProbationers(ability)})
 
 const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>
   selectProbationers(db, rows)
@@ -41,7 +42,8 @@ const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; d
     .orderBy('sortKey'),
 )
 
-export const listProbationersByStartDate = (db: Reader, ability: Ability, days: string[]) => namesSince(db, {rows: visibleProbationers(ability), days})
+export const listProbationersByStartDate = (db: Reader, ability: Ability, days: string[]) =>
+  namesSince(db, {rows: visibleProbationers(ability), days})
 
 /** Loads all matching officials on probation, unsorted. There are always few, so no paging is needed. */
 export function listProbationers(db: Reader, ability: Ability, {units, may}: ProbationQuery) {

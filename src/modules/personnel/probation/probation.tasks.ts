@@ -7,10 +7,10 @@ import {officialPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
 import {listProbationersByStartDate, probationCounts} from './probation.store.ts'
 import {
-  probationEvaluationPath,
   calculateProbationSchedule,
   type ProbationProgress,
   type ProbationTab,
+  probationEvaluationPath,
   probationLaw,
   probationsPath,
   resolveProbationStatus,
@@ -35,7 +35,8 @@ export const probationTasks: ReadTasks = async (deps, {ability}) => {
     const count = sumCounts(alike.map((each) => Number(each.count)))
     const [dueOn = null] = alike.map(({next}) => next).sort()
     const days = alike.flatMap(({onProbationSince}) => onProbationSince ?? [])
-    const rows = count === 0 || count > maxTaskItems ? [] : select(await listProbationersByStartDate(deps.db, ability, days))
+    const rows =
+      count === 0 || count > maxTaskItems ? [] : select(await listProbationersByStartDate(deps.db, ability, days))
     return {count, dueOn, named: rows.map((row) => ({id: row.id, name: fullName(row), next: row.next}))}
   }
   const [overdue, evaluated] = await Promise.all([readGroup('overdue'), readGroup('evaluated')])
@@ -60,8 +61,17 @@ async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Gr
   const key = 'personnel.tile.probationOrder'
   const list = `${probationsPath}?tab=evaluated`
   if (named.length === 0) return countTask(key, count, list)
-  const orders = await findPendingOrdersByOfficial(db, ability, pluckIds(named), ['probation-passed', 'probation-failed'])
+  const orders = await findPendingOrdersByOfficial(db, ability, pluckIds(named), [
+    'probation-passed',
+    'probation-failed',
+  ])
   return named
     .filter(({id}) => !orders.has(id))
-    .map(({id, name}) => ({label: {key}, about: literalMessage(name), href: officialPath(id), form: list, isNextStep: true}))
+    .map(({id, name}) => ({
+      label: {key},
+      about: literalMessage(name),
+      href: officialPath(id),
+      form: list,
+      isNextStep: true,
+    }))
 }

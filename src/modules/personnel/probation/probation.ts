@@ -9,7 +9,8 @@ import type {OfficialListParams} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 
 export const probationsPath = `${officialsPath}/probations`
-export const probationEvaluationPath = (officialId: string): string => `${officialPath(officialId)}/probation-evaluation`
+export const probationEvaluationPath = (officialId: string): string =>
+  `${officialPath(officialId)}/probation-evaluation`
 
 export const probationRule = 'civil-service/probation-evaluated'
 
@@ -73,7 +74,10 @@ export type ProbationSchedule = {
   next: Day | null
 }
 
-export function calculateProbationSchedule({onProbationSince, ...row}: ProbationProgress, {firstMonths, all}: ProbationLaw): ProbationSchedule {
+export function calculateProbationSchedule(
+  {onProbationSince, ...row}: ProbationProgress,
+  {firstMonths, all}: ProbationLaw,
+): ProbationSchedule {
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain
   const evaluations = countRequiredEvaluations(all, since)
@@ -86,7 +90,10 @@ export function calculateProbationSchedule({onProbationSince, ...row}: Probation
 }
 
 /** The state of a probation on a day. An evaluation on the last day is still in time. */
-export function resolveProbationStatus({next}: Pick<ProbationSchedule, 'next'>, today: Day): Exclude<ProbationTab, 'all'> {
+export function resolveProbationStatus(
+  {next}: Pick<ProbationSchedule, 'next'>,
+  today: Day,
+): Exclude<ProbationTab, 'all'> {
   if (next === null) return 'evaluated'
   return next < today ? 'overdue' : 'coming'
 }

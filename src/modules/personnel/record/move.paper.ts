@@ -3,12 +3,12 @@
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
 import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
-import {calculateLeaveBalance, vacationLeft, calculateVacationEntitlement} from '../leave/balance.ts'
+import {calculateLeaveBalance, calculateVacationEntitlement, vacationLeft} from '../leave/balance.ts'
 import {type LeaveLaw, loadLeaveLaw} from '../leave/law.ts'
 import {listFiscalHalfYears} from '../leave/leave.ts'
-import {formatLeaveFigure, halfYearColumns, leaveYearColumns, calculateLeaveYearFigures} from '../leave/people.page.ts'
+import {calculateLeaveYearFigures, formatLeaveFigure, halfYearColumns, leaveYearColumns} from '../leave/people.page.ts'
 import {loadLeavePeople} from '../leave/person.store.ts'
-import {calculatePersonHalfYearLeave, leavesInYear, type LeavePerson} from '../leave/person.ts'
+import {calculatePersonHalfYearLeave, type LeavePerson, leavesInYear} from '../leave/person.ts'
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'
@@ -67,8 +67,10 @@ function leaveUntil(all: LeavePerson, lastDay: Day, law: LeaveLaw) {
   const person = {...all, leaves}
   const year = fiscalYearOf(lastDay)
   const ofYear = calculateLeaveYearFigures(person, year, law)
-  const figure = (name: string) => (name === 'left' ? vacationText(person, year, law) : formatLeaveFigure(ofYear, name, t))
-  const carried = fiscalYearOf(addDays(lastDay, 1)) > year ? calculateVacationEntitlement(person, year + 1, law).carried : null
+  const figure = (name: string) =>
+    name === 'left' ? vacationText(person, year, law) : formatLeaveFigure(ofYear, name, t)
+  const carried =
+    fiscalYearOf(addDays(lastDay, 1)) > year ? calculateVacationEntitlement(person, year + 1, law).carried : null
   const open = leavesInYear(all, year).filter(({state, toDay}) => state !== 'approved' || toDay > lastDay)
   const halves = listFiscalHalfYears(year).filter(({from}) => from <= lastDay)
   return [

@@ -1,4 +1,4 @@
-import {can, buildFieldPermissionCheck, type Deps, translator} from '#core'
+import {buildFieldPermissionCheck, can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
@@ -7,21 +7,20 @@ import {canReadEntryKind} from '../entry/entry.actions.ts'
 import {listOfficialEntries} from '../entry/entry.store.ts'
 import {listEntriesAsOf, type RegisterMoment} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
-import {formatEntryDetails, formatEntryDates, formatEntryTitle} from '../entry/entry-summary.ts'
-import {readMaskedNationalId, recordPersonnelFileView, type OfficialFile} from '../official/file/index.ts'
-import {filterDatedRowsAsOf, buildPastOfficial} from '../official/moment/moment.file.ts'
+import {formatEntryDates, formatEntryDetails, formatEntryTitle} from '../entry/entry-summary.ts'
+import {type OfficialFile, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
+import {buildPastOfficial, filterDatedRowsAsOf} from '../official/moment/moment.file.ts'
 import {parseMomentParams} from '../official/moment/moment.page.ts'
-import {officialPath, formatPositionName} from '../official/official.ts'
+import {formatPositionName, officialPath} from '../official/official.ts'
 import {loadOfficialDatedRows, visibleOfficial} from '../official/official-file.store.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
-import {listServiceBreaksFromFile, findOngoingServiceBreak} from '../official/tenure/index.ts'
-import {mapOrderNumbersByRow, listPersonnelFileOrders} from '../order/list/list.official.ts'
-import {unitLabelOnDate, unitDirectory} from '../unit/unit-directory.ts'
+import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
+import {listPersonnelFileOrders, mapOrderNumbersByRow} from '../order/list/list.official.ts'
+import {unitDirectory, unitLabelOnDate} from '../unit/unit-directory.ts'
 import {buildMoveOutSection} from './move.paper.ts'
 import {findPositionRegisterKeeper} from './official-record.store.ts'
 import {canPrintMoveOutRecord, canPrintPersonnelRecord} from './official-record.ts'
-
 
 /** Official papers are in Thai for every reader. */
 const locale = {t: translator('th'), lang: 'th' as const}
@@ -46,7 +45,9 @@ function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
   const path = officialPath(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
-  const gone = findOngoingServiceBreak(listServiceBreaksFromFile(file.row.enteredOn, filterDatedRowsAsOf(file.rows, at).status))
+  const gone = findOngoingServiceBreak(
+    listServiceBreaksFromFile(file.row.enteredOn, filterDatedRowsAsOf(file.rows, at).status),
+  )
   const lastDayHere = gone?.from ? addDays(gone.from, -1) : at.asOf
   return {
     title: t('official.paper.title', {name}),
@@ -166,7 +167,9 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
     moment,
     today,
     orders: mapOrderNumbersByRow(orders),
-    keeper: findRegisterKeeper(entries, moment ?? {asOf: today, knownOn: null}) ?? (await findPositionRegisterKeeper(db, row.positionId)),
+    keeper:
+      findRegisterKeeper(entries, moment ?? {asOf: today, knownOn: null}) ??
+      (await findPositionRegisterKeeper(db, row.positionId)),
   }
   const move = isForNewOffice ? await buildMoveOutSection(deps, row.id, orders) : null
   await showDocument(ctx, deps, 'personnel/official/record', {...recordDocument(read), move})
@@ -176,7 +179,10 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
  * Finds who keeps the official's legal register (ก.พ.7) according to the personnel file. The caller falls back to the
  * position's value.
  */
-function findRegisterKeeper(entries: PrintoutData['file']['entries'], at: Parameters<typeof listEntriesAsOf>[2]): string | null {
+function findRegisterKeeper(
+  entries: PrintoutData['file']['entries'],
+  at: Parameters<typeof listEntriesAsOf>[2],
+): string | null {
   const kind = entryKinds.find(({name}) => name === 'belonging')
   if (!kind) return null
   const own = entries.filter((entry) => entry.kind === 'belonging')

@@ -6,8 +6,8 @@ import {addDays, bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, formatDay, f
 import {withQuery} from '#web'
 import {civilServant, formatPositionName} from '../official/official.ts'
 import {documentBodyToParagraphs} from '../paragraphs.ts'
-import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {retirementsPath, listUpcomingRetirementYears} from './retirement-filter.ts'
+import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
+import {listUpcomingRetirementYears, retirementsPath} from './retirement-filter.ts'
 import type {Retirement} from './retirements.store.ts'
 
 export const retirementNoticePath = `${retirementsPath}/notice`
@@ -55,7 +55,9 @@ async function provinceAndYear(db: Reader, id: string, today: Day) {
   for (const province of (await loadUnitDirectoryOnDate(db)).values()) {
     if (province.parentId !== null) continue
     const year =
-      id === province.id ? fiscalYearOf(today) : listUpcomingRetirementYears(today).find((each) => idOfYear(province.id, each) === id)
+      id === province.id
+        ? fiscalYearOf(today)
+        : listUpcomingRetirementYears(today).find((each) => idOfYear(province.id, each) === id)
     if (year) return {unitId: province.id, province: province.name, year}
   }
   throw notFound()
@@ -104,7 +106,9 @@ export async function retirementNotice(db: Reader, {unitId, year, rows, director
     ]),
     head: `ประกาศ${province}`,
     subject,
-    text: documentBodyToParagraphs((await rewordedBody(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document),
+    text: documentBodyToParagraphs(
+      (await rewordedBody(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document,
+    ),
     given: 'ประกาศ ณ วันที่ ................................................',
     signature,
     isUsual,

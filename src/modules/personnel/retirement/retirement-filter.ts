@@ -9,7 +9,8 @@ export const retirementsPath = `${officialsPath}/retirements`
 const yearsAhead = 10
 
 /** The Buddhist years of the fiscal years that can be chosen, beginning with the present one. */
-export const listUpcomingRetirementYears = (today: Day): number[] => Array.from({length: yearsAhead}, (_, at) => fiscalYearOf(today) + at)
+export const listUpcomingRetirementYears = (today: Day): number[] =>
+  Array.from({length: yearsAhead}, (_, at) => fiscalYearOf(today) + at)
 
 /** A range of retirement dates, including `from` and excluding `until`. */
 export type RetirementDateRange = {from: Day; until: Day}
@@ -52,7 +53,13 @@ export function readRetirementFilter(query: OfficialListParams, years: readonly 
     const found = (choices[name] as readonly string[]).find((value) => value === query[name])
     if (found) only[name] = found
   }
-  return {from, to, unit: (query.unit ?? '').slice(0, 26), only, by: retirementBreakdowns.find((by) => by === query.by) ?? 'kind'}
+  return {
+    from,
+    to,
+    unit: (query.unit ?? '').slice(0, 26),
+    only,
+    by: retirementBreakdowns.find((by) => by === query.by) ?? 'kind',
+  }
 }
 
 /** Converts the filter to query parameters, omitting the names in `without`. */

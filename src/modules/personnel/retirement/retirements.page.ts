@@ -3,13 +3,25 @@ import {sumCounts} from '#lib'
 import {type Day, daysBetween, fullName} from '#thai'
 import {type ListFilterField, pageHead, withQuery} from '#web'
 import {buildBarChart} from '#web/charts'
-import {encodeDateCursor} from '../day-place.ts'
-import {formatPositionLevel, officialPath, officialsPath, personnelTypes, formatPositionName} from '../official/official.ts'
-import {orderPath, formatOrderNumber} from '../order/order.ts'
+import {encodeDateCursor} from '../date-cursor.ts'
+import {
+  formatPositionLevel,
+  formatPositionName,
+  officialPath,
+  officialsPath,
+  personnelTypes,
+} from '../official/official.ts'
+import {formatOrderNumber, orderPath} from '../order/order.ts'
 import {levelsByPositionType, positionLevels, positionTypes} from '../position/position-level.ts'
 import {type UnitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {retirementNoticePath} from './notice.paper.ts'
-import {retirementBreakdowns, retirementFilterToParams, type RetirementFilter, retirementsPath, retirementFiscalYear} from './retirement-filter.ts'
+import {
+  type RetirementFilter,
+  retirementBreakdowns,
+  retirementFilterToParams,
+  retirementFiscalYear,
+  retirementsPath,
+} from './retirement-filter.ts'
 import type {findPendingDepartureOrders, Retirement, retirementCounts} from './retirements.store.ts'
 
 /**
@@ -38,7 +50,8 @@ function yearsTable(
     rows.set(thing, counts)
   }
   const places = new Map(order.map((groupKey, at) => [groupKey, at]))
-  const placeOf = (groupKey: string | null) => (groupKey === null ? order.length : (places.get(groupKey) ?? order.length - 0.5))
+  const placeOf = (groupKey: string | null) =>
+    groupKey === null ? order.length : (places.get(groupKey) ?? order.length - 0.5)
   return {
     years: years.map((year, at) => ({year, count: sumCounts([...rows.values()].map((counts) => counts[at] ?? 0))})),
     rows: [...rows]
@@ -225,7 +238,11 @@ export function retirementsDocument(read: RetirementsPageData, t: Translate) {
   }
 }
 
-export const retirementFilters = (directory: UnitDirectory, years: readonly number[], t: Translate): ListFilterField[] => {
+export const retirementFilters = (
+  directory: UnitDirectory,
+  years: readonly number[],
+  t: Translate,
+): ListFilterField[] => {
   const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
   const ofYears = years.map((year) => ({value: String(year), label: t('personnel.retirement.oneYear', {year})}))
   return [

@@ -1,5 +1,5 @@
 import {canSome, type Deps, translator} from '#core'
-import {conflict, pluckIds, notFound} from '#lib'
+import {conflict, notFound, pluckIds} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {listDocumentSigners} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
@@ -7,31 +7,43 @@ import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists
 import {arabicDigits, formatDay, fullName} from '#thai'
 import {
   type Ctx,
-  loadEarlierWorkCard,
+  getPageReader,
   linksToOpenWork,
+  loadEarlierWorkCard,
   maxOpenItems,
   parseQueryParams,
   type Routes,
-  getPageReader,
   translatorFor,
   withQuery,
 } from '#web'
-import {type DateCursor, decodeDateCursor} from '../day-place.ts'
+import {type DateCursor, decodeDateCursor} from '../date-cursor.ts'
 import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {canReadRosterColumn} from '../roster/columns.ts'
-import {unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
-import {editableRetirementNotice, retirementNoticePath, findRetirementNoticeWordingId, retirementNotice} from './notice.paper.ts'
-import {retirementFilterToParams, readRetirementFilter, retirementsPath, retirementDateRange, retirementFiscalYear, listUpcomingRetirementYears} from './retirement-filter.ts'
+import {resolveExportUnitId, unitDirectory, unitExportEvent} from '../unit/unit-directory.ts'
+import {
+  editableRetirementNotice,
+  findRetirementNoticeWordingId,
+  retirementNotice,
+  retirementNoticePath,
+} from './notice.paper.ts'
+import {
+  listUpcomingRetirementYears,
+  readRetirementFilter,
+  retirementDateRange,
+  retirementFilterToParams,
+  retirementFiscalYear,
+  retirementsPath,
+} from './retirement-filter.ts'
 import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {retirementsSource} from './retirements.source.ts'
 import {
-  countRetirementsWithOrder,
   countRetirements,
+  countRetirementsWithOrder,
   findPendingDepartureOrders,
+  listRetirements,
   type Retirement,
   retirementCounts,
-  listRetirements,
 } from './retirements.store.ts'
 
 const batchSize = 500
@@ -195,7 +207,11 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const reading = {...params, span: retirementDateRange(year), may: 'read' as const}
   const rows = await listRetirements(deps.db, ability, reading, {after: null, limit: maxNoticeRows})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
-  const [signer] = await listDocumentSigners(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
+  const [signer] = await listDocumentSigners(deps, deps.db, {
+    offices: ['governor'],
+    unitId,
+    matter: 'retirement-notice',
+  })
   const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
   const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
   const wordingId = await findRetirementNoticeWordingId(deps.db, unitId, year)

@@ -6,9 +6,11 @@ import {formatPositionLevel, personnelTypes} from '../official/official.ts'
 import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {retirementFiscalYear} from './retirement-filter.ts'
-import {type Retirement, type RetirementQuery, listRetirements} from './retirements.store.ts'
+import {listRetirements, type Retirement, type RetirementQuery} from './retirements.store.ts'
 
-const levels = positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level))
+const levels = positionTypes.flatMap((type) =>
+  levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level),
+)
 
 export const retirementsSource = (
   db: Reader,

@@ -1,10 +1,10 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {addDays, type Day} from '#thai'
-import type {DateCursor} from '../day-place.ts'
+import type {DateCursor} from '../date-cursor.ts'
 import {leftService} from '../official/official-status.ts'
 import {activeOrderStates, isDepartureAction, orderActions} from '../order/order.ts'
-import type {RetirementBreakdown, RetirementFilterName, RetirementDateRange} from './retirement-filter.ts'
+import type {RetirementBreakdown, RetirementDateRange, RetirementFilterName} from './retirement-filter.ts'
 
 /**
  * The query of the retirement list. A null `units` means all units. `may` selects the officials whom the user may read,
@@ -36,7 +36,8 @@ function selectRetiring(db: Reader, ability: Ability, {span, units, only, may}: 
   let query = leavingWithin(db, {rows: visibleRetirementDates(ability), ...span})
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = units.length > 0 ? query.where('unitId', 'in', units) : query.where(sql<boolean>`0 = 1`)
-  for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as RetirementFilterName], '=', value)
+  for (const [name, value] of Object.entries(only))
+    query = query.where(columnOf[name as RetirementFilterName], '=', value)
   return query
 }
 
@@ -53,7 +54,11 @@ const countWithin = cachedQuery((db: Reader, within: Within) =>
 )
 
 /** Counts all retirements in a date range that the user may see. It has no filters, so its query is built only once. */
-export async function countAllRetirements(db: Reader, ability: Ability, {from, until}: RetirementDateRange): Promise<number> {
+export async function countAllRetirements(
+  db: Reader,
+  ability: Ability,
+  {from, until}: RetirementDateRange,
+): Promise<number> {
   const [row] = await countWithin(db, {rows: visibleRetirementDates(ability), from, until})
   return Number(row?.count ?? 0)
 }

@@ -14,12 +14,14 @@ import {anyStatus, officialStatuses} from '../official/official-status.ts'
 import {sexes} from '../official/sex.ts'
 import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {type RosterColumnName, rosterColumnNames, canReadRosterColumn, formatRosterValue, noLevel} from './columns.ts'
+import {canReadRosterColumn, formatRosterValue, noLevel, type RosterColumnName, rosterColumnNames} from './columns.ts'
 
 /** The filter value that selects officials for whom a column has no recorded value. */
 export const unrecordedFilterValue = 'unrecorded'
 
-const levels = positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level))
+const levels = positionTypes.flatMap((type) =>
+  levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level),
+)
 
 /** The possible values of each fixed-choice column, in display order. */
 export const rosterFacets = {
@@ -57,7 +59,8 @@ export const rosterChoiceFields = {
 export type RosterChoice = Input<typeof rosterChoiceFields>
 
 /** Parses `within`, the query string of the search and filters carried over from the staff list. */
-export const parseCarriedListFilter = (within: string) => parseOfficialListFilter(Object.fromEntries(new URLSearchParams(within)))
+export const parseCarriedListFilter = (within: string) =>
+  parseOfficialListFilter(Object.fromEntries(new URLSearchParams(within)))
 
 export const rosterEqualityFilters = ['agency', 'kind', 'level', 'sex', 'educationLevel', 'status'] as const
 export const rosterRangeFilters = ['age', 'service', 'retiresOn'] as const
@@ -118,7 +121,9 @@ export function buildRosterFilters(choice: RosterChoice): Filter[] {
 }
 
 export const facetLabel = (name: RosterColumnName, value: string, directory: UnitDirectory, t: Translate): string =>
-  value === anyStatus ? t('roster.anyStatus') : formatRosterValue(name, value === unrecordedFilterValue ? null : value, directory, t)
+  value === anyStatus
+    ? t('roster.anyStatus')
+    : formatRosterValue(name, value === unrecordedFilterValue ? null : value, directory, t)
 
 /** The offices with people whom the reader may see. */
 function agenciesOf(ability: Ability, directory: UnitDirectory): string[] {

@@ -2,12 +2,17 @@
 import {type Ability, listPermissionBranches, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {getHighestEducationLevel, formatHighestEducation} from '../entry/education.ts'
+import {formatHighestEducation, getHighestEducationLevel} from '../entry/education.ts'
 import type {PersonnelEntry} from '../entry/entry.ts'
 import {civilServant, formatPositionLevel} from '../official/official.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {resolveOfficialSex} from '../official/sex.ts'
-import {type ServiceBreak, adjustStartForServiceBreaks, findOngoingServiceBreak, monthsBetween} from '../official/tenure/index.ts'
+import {
+  adjustStartForServiceBreaks,
+  findOngoingServiceBreak,
+  monthsBetween,
+  type ServiceBreak,
+} from '../official/tenure/index.ts'
 import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {RosterRow} from './roster.store.ts'
@@ -108,7 +113,11 @@ const declared = {
     needs: 'degrees',
     of: (row, {degrees}) => getHighestEducationLevel(row.education, degrees(row)),
   },
-  education: {field: 'education', needs: 'degrees', of: (row, {degrees}) => formatHighestEducation(row.education, degrees(row))},
+  education: {
+    field: 'education',
+    needs: 'degrees',
+    of: (row, {degrees}) => formatHighestEducation(row.education, degrees(row)),
+  },
   degrees: {field: 'education', needs: 'degrees', of: degreesOf},
   phone: ofDetails('phone'),
   email: ofDetails('email'),
@@ -130,7 +139,12 @@ export const canReadRosterColumn = (ability: Ability, name: RosterColumnName): b
   ) ?? false
 
 /** Formats a roster value other than a date or an amount. */
-export function formatRosterValue(name: RosterColumnName, value: ColumnValue, directory: UnitDirectory, t: Translate): string {
+export function formatRosterValue(
+  name: RosterColumnName,
+  value: ColumnValue,
+  directory: UnitDirectory,
+  t: Translate,
+): string {
   if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null) return t('roster.unrecorded')
   if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')

@@ -2,13 +2,13 @@
 import {type Caller, canSome, type Deps, type NewEvent, recordReadAccess, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, splitRowsIntoBatches, type ColumnValue, type SheetLoader} from '#services/lists'
+import {arrangeSheet, type ColumnValue, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {formatDay} from '#thai'
 import {buildRosterFilters, parseRosterChoice} from './choice.ts'
-import {type RosterColumnName, readRosterCell, rosterColumns, formatRosterValue} from './columns.ts'
+import {formatRosterValue, type RosterColumnName, readRosterCell, rosterColumns} from './columns.ts'
 import {openRoster, type Roster} from './roster.read.ts'
 import {rosterListColumns} from './roster.source.ts'
-import {rosterBatchSize, type RosterRow} from './roster.store.ts'
+import {type RosterRow, rosterBatchSize} from './roster.store.ts'
 import {rosterViewedEvent} from './roster.ts'
 
 export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
@@ -65,7 +65,13 @@ const publicColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agen
  * Records a view of a roster in the audit trail if it uses a confidential column. Columns about who holds which
  * position are not confidential.
  */
-export async function recordRosterViewed(deps: Deps, caller: Caller, roster: Roster, used: RosterColumnName[], rows: number) {
+export async function recordRosterViewed(
+  deps: Deps,
+  caller: Caller,
+  roster: Roster,
+  used: RosterColumnName[],
+  rows: number,
+) {
   if (used.some((name) => !publicColumns.has(name)))
     await recordReadAccess(deps, caller, async (tx) => tx.record(rosterEvent(rosterViewedEvent, roster, used, rows)))
 }

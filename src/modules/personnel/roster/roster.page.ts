@@ -1,12 +1,26 @@
 import {canSome, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
-import {type PageReader, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, type PageReader, pageHead, withQuery} from '#web'
 import {encodeOfficialListCursor, officialFilterToParams, officialListPageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
-import {type RosterChoice, facetLabel, parseCarriedListFilter, rosterEqualityFilters, rosterChoiceToQuery, rosterRangeFilters} from './choice.ts'
-import {type RosterColumnName, readRosterCell, rosterColumns, type RosterCellContext, canReadRosterColumn, formatRosterValue} from './columns.ts'
+import {
+  facetLabel,
+  parseCarriedListFilter,
+  type RosterChoice,
+  rosterChoiceToQuery,
+  rosterEqualityFilters,
+  rosterRangeFilters,
+} from './choice.ts'
+import {
+  canReadRosterColumn,
+  formatRosterValue,
+  type RosterCellContext,
+  type RosterColumnName,
+  readRosterCell,
+  rosterColumns,
+} from './columns.ts'
 import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
 import {rosterChoicePath, rosterPath} from './roster.ts'
@@ -18,7 +32,8 @@ async function pageOf(roster: Roster, after: OfficialListCursor | null) {
   for await (const batch of roster.batches(after)) {
     rows.push(...batch.slice(0, officialListPageSize - rows.length))
     total += batch.length
-    if (total > officialListPageSize) return {rows, total: after ? null : (await roster.rowsWith([])).length, last: rows.at(-1)}
+    if (total > officialListPageSize)
+      return {rows, total: after ? null : (await roster.rowsWith([])).length, last: rows.at(-1)}
   }
   return {rows, total: after ? null : total, last: undefined}
 }
@@ -30,7 +45,12 @@ export const buildRosterHeadings = (names: readonly RosterColumnName[], t: Trans
     as: rosterColumns[name].as === 'day' || name === 'nationalId' ? 'nowrap' : rosterColumns[name].as ? 'number' : null,
   }))
 
-export const buildRosterCells = (heads: ReturnType<typeof buildRosterHeadings>, row: RosterRow, facts: RosterCellContext, reader: PageReader) =>
+export const buildRosterCells = (
+  heads: ReturnType<typeof buildRosterHeadings>,
+  row: RosterRow,
+  facts: RosterCellContext,
+  reader: PageReader,
+) =>
   heads.map((head) => {
     const value = readRosterCell(head.name, row, facts)
     return {...head, text: textOf(head.name, value, facts, reader), isQuiet: value === null || value === hiddenValue}
@@ -51,7 +71,11 @@ export async function rosterPage(roster: Roster, after: OfficialListCursor | nul
   return {
     ...pageHead(t('roster.title'), {label: t('official.many'), href: officialsPath}),
     lead: total === null ? t('roster.continued', {day}) : t(sentence, {count: total, day}),
-    notes: listRosterCaveats(roster, choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null, reader),
+    notes: listRosterCaveats(
+      roster,
+      choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null,
+      reader,
+    ),
     choose: withQuery(rosterChoicePath, query),
     export: mayExport ? {href: withQuery(`${rosterPath}/export.xlsx`, query), count: null} : null,
     chips: buildRosterFilterChips(roster, rosterPath, reader),
@@ -72,7 +96,12 @@ export async function rosterPage(roster: Roster, after: OfficialListCursor | nul
   }
 }
 
-function textOf(name: RosterColumnName, value: ColumnValue, {directory}: RosterCellContext, {lang, t}: PageReader): string {
+function textOf(
+  name: RosterColumnName,
+  value: ColumnValue,
+  {directory}: RosterCellContext,
+  {lang, t}: PageReader,
+): string {
   const {as} = rosterColumns[name]
   if (typeof value === 'number' && as === 'money') return formatBaht(value)
   if (typeof value === 'string' && as === 'day') return formatDay(value, lang, 'short')
@@ -91,7 +120,9 @@ export const buildRosterFilterChips = (roster: Roster, path: string, reader: Pag
 export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageReader) {
   const chip = (name: keyof RosterChoice, text: string) => ({name, label: `${t(`roster.field.${name}`)} · ${text}`})
   const limits = [...rosterRangeFilters.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
-  const within = officialFilterToParams(parseCarriedListFilter(choice.within ?? '')).map(([, value]) => directory.get(value)?.label ?? value)
+  const within = officialFilterToParams(parseCarriedListFilter(choice.within ?? '')).map(
+    ([, value]) => directory.get(value)?.label ?? value,
+  )
   return [
     ...(within.length > 0 ? [chip('within', within.join(', '))] : []),
     ...rosterEqualityFilters.flatMap((name) => {

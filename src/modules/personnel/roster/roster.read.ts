@@ -1,6 +1,6 @@
 // Reads the officials of a roster in batches, so that a large roster neither exhausts memory nor blocks other requests.
 
-import {type Ability, cached, buildFieldPermissionCheck, type Deps, yieldToEventLoop} from '#core'
+import {type Ability, buildFieldPermissionCheck, cached, type Deps, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import type {ColumnValue} from '#services/lists'
 import type {Day} from '#thai'
@@ -13,16 +13,22 @@ import type {OfficialListCursor} from '../official/search/index.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {type RosterChoice, buildRosterFilters, parseCarriedListFilter, unrecordedFilterValue} from './choice.ts'
-import {type RosterColumnName, readRosterCell, rosterColumns, type RosterDetails, type RosterCellContext} from './columns.ts'
+import {buildRosterFilters, parseCarriedListFilter, type RosterChoice, unrecordedFilterValue} from './choice.ts'
 import {
-  rosterBatchSize,
+  type RosterCellContext,
+  type RosterColumnName,
+  type RosterDetails,
+  readRosterCell,
+  rosterColumns,
+} from './columns.ts'
+import {
   loadDegreesOnDate,
-  selectRosterDetails,
+  loadLeaverStatuses,
   type RosterQuery,
   type RosterRow,
+  rosterBatchSize,
   rosterRows,
-  loadLeaverStatuses,
+  selectRosterDetails,
 } from './roster.store.ts'
 
 export type Roster = Awaited<ReturnType<typeof openRoster>>
@@ -46,7 +52,9 @@ export async function openRoster(
   const filtered = filters.map(({name}) => name)
   const scope = {...resolveOfficialScope(ability, action), own: null}
   const agency = choice.agency === unrecordedFilterValue ? null : choice.agency
-  const filter = choice.within ? parseCarriedListFilter(choice.within) : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
+  const filter = choice.within
+    ? parseCarriedListFilter(choice.within)
+    : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
 
   async function questionOf(): Promise<RosterQuery> {
     if (asOf !== null) return buildPastOfficialListQuery(deps.db, scope, filter, directory)

@@ -6,10 +6,10 @@ import {
   callerWithSubmission,
   field,
   formGroup,
+  getPageReader,
   loadById,
   parseQueryParams,
   type Routes,
-  getPageReader,
   wantsJson,
   withdrawalForm,
   withQuery,
@@ -18,12 +18,18 @@ import {exportRosterJob} from '../abilities.ts'
 import {parseOfficialListCursor} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {rosterChoiceFields, rosterChoiceWidgets, rosterChoiceToQuery, validateRosterRanges, parseRosterChoice} from './choice.ts'
+import {
+  parseRosterChoice,
+  rosterChoiceFields,
+  rosterChoiceToQuery,
+  rosterChoiceWidgets,
+  validateRosterRanges,
+} from './choice.ts'
 import {savedListWithdrawal, saveRosterList} from './roster.actions.ts'
 import {listUsedRosterColumns, recordRosterViewed, rosterSheet} from './roster.export.ts'
 import {rosterPage} from './roster.page.ts'
 import {openRoster} from './roster.read.ts'
-import {rosterChoicePath, canListOfficials, rosterPath, savedLists} from './roster.ts'
+import {canListOfficials, rosterChoicePath, rosterPath, savedLists} from './roster.ts'
 import {readSavedLists} from './saved-lists.ts'
 import {staffListPath} from './staff-list.ts'
 
@@ -62,7 +68,8 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     async handle(_, {name, ...choice}, {ctx}) {
       const query = withQuery('', rosterChoiceToQuery(choice)).slice(1)
       const path = withQuery(rosterPath, rosterChoiceToQuery(choice))
-      if (name !== null) await transact(deps, callerWithSubmission(ctx), (tx) => saveRosterList(tx, name, query).then(() => path))
+      if (name !== null)
+        await transact(deps, callerWithSubmission(ctx), (tx) => saveRosterList(tx, name, query).then(() => path))
       return {path, name}
     },
     redirect: ({path}) => path,

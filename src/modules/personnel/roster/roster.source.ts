@@ -3,7 +3,13 @@ import type {Ability, Translate} from '#core'
 import type {ListColumn} from '#services/lists'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {rosterFacets} from './choice.ts'
-import {type RosterColumnName, rosterColumnNames, rosterColumns, canReadRosterColumn, formatRosterValue} from './columns.ts'
+import {
+  canReadRosterColumn,
+  formatRosterValue,
+  type RosterColumnName,
+  rosterColumnNames,
+  rosterColumns,
+} from './columns.ts'
 import type {RosterRowWithValues} from './roster.read.ts'
 
 const unsortableColumns: readonly RosterColumnName[] = ['degrees', 'phone', 'email', 'nationalId']
@@ -22,7 +28,11 @@ const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWith
 }
 
 /** A column is offered if the reader may read it in some unit. Its value is hidden in the rows of all other units. */
-export const rosterListColumns = (ability: Ability, directory: UnitDirectory, t: Translate): ListColumn<RosterRowWithValues>[] =>
+export const rosterListColumns = (
+  ability: Ability,
+  directory: UnitDirectory,
+  t: Translate,
+): ListColumn<RosterRowWithValues>[] =>
   rosterColumnNames
     .filter((name) => !unsortableColumns.includes(name) && canReadRosterColumn(ability, name))
     .map((name) => {
@@ -34,7 +44,9 @@ export const rosterListColumns = (ability: Ability, directory: UnitDirectory, t:
         name,
         label: t(`roster.field.${name}`),
         value: ({values}) => values[name] ?? null,
-        ...(kind ? {kind} : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),
+        ...(kind
+          ? {kind}
+          : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),
         ...options[name],
       }
     })

@@ -3,7 +3,14 @@ import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {EntryDetails} from '../entry/entry.ts'
 import {leftService} from '../official/official-status.ts'
-import {listOfficialsWithView, type PastOfficialListRow, currentOfficialsView, type OfficialListCursor, type PastOfficialListQuery, buildPastOfficialsView} from '../official/search/index.ts'
+import {
+  buildPastOfficialsView,
+  currentOfficialsView,
+  listOfficialsWithView,
+  type OfficialListCursor,
+  type PastOfficialListQuery,
+  type PastOfficialListRow,
+} from '../official/search/index.ts'
 import type {OfficialTable} from '../tables.ts'
 
 const extraColumns = {
@@ -41,7 +48,6 @@ export const selectRosterDetails = (db: Reader, ids: string[]) =>
     .select(['id', 'nationalIdSealed', 'salary', 'positionSince', 'phone', 'email'])
     .where('id', 'in', ids)
     .execute()
-
 
 /**
  * Placeholders for a full batch of ids, so that each statement is prepared once. The two queries below run for every

@@ -6,7 +6,7 @@ import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {anyStatus, inService} from '../official/official-status.ts'
-import {type RosterChoice, parseRosterChoice} from './choice.ts'
+import {parseRosterChoice, type RosterChoice} from './choice.ts'
 
 /** The fields of a choice that the staff list has beside its own filters. */
 const detailFields = [
@@ -32,13 +32,20 @@ export const toStaffListParameter = (name: string): string => (name === 'level' 
 
 /** Picks the staff list's query parameters that need a roster. */
 export const pickRosterParameters = (query: Record<string, string>): [string, string][] =>
-  detailFields.map(toStaffListParameter).flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
+  detailFields
+    .map(toStaffListParameter)
+    .flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
 
 /**
  * Returns the choice that lists the same people as an address of the staff list. A choice can be saved, so it leaves
  * out a national ID that was searched for. @throws Refusal invalid
  */
-export function staffListToRosterChoice(query: Record<string, string>, filter: OfficialListFilter, asOf: Day | null, ability: Ability) {
+export function staffListToRosterChoice(
+  query: Record<string, string>,
+  filter: OfficialListFilter,
+  asOf: Day | null,
+  ability: Ability,
+) {
   const {status = anyStatus} = filter.only
   const own = officialFilterToParams(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))

@@ -3,27 +3,27 @@ import {notFound, type Problem, Refusal} from '#lib'
 import {type ColumnValue, hiddenValue, listRoutes, type Sheet} from '#services/lists'
 import {formatDay} from '#thai'
 import {
+  buildFormWidgets,
   type Ctx,
   formModel,
+  getPageReader,
   type PageReader,
   pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
-  buildFormWidgets,
   withQuery,
 } from '#web'
 import {buildBarChart} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
+  facetLabel,
+  parseRosterChoice,
   type RosterChoice,
   rosterChoiceFields,
-  rosterChoiceWidgets,
-  facetLabel,
-  rosterFacets,
   rosterChoiceToQuery,
-  parseRosterChoice,
+  rosterChoiceWidgets,
+  rosterFacets,
   unrecordedFilterValue,
 } from './choice.ts'
 import {canReadRosterColumn} from './columns.ts'
@@ -77,7 +77,9 @@ const ageGroups = (counts: Counts, t: Translate): Group[] =>
 function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: Roster, t: Translate): Group[] {
   const countOf = (value: string) => counts.get(value) ?? 0
   const values: readonly string[] =
-    name === 'agency' ? [...[...directory.keys()].sort((a, b) => countOf(b) - countOf(a)), unrecordedFilterValue] : rosterFacets[name]
+    name === 'agency'
+      ? [...[...directory.keys()].sort((a, b) => countOf(b) - countOf(a)), unrecordedFilterValue]
+      : rosterFacets[name]
   return values.filter(countOf).map((value) => ({
     label: facetLabel(name, value, directory, t),
     count: countOf(value),
@@ -112,7 +114,10 @@ function allowedReader(ctx: Ctx, deps: Deps): PageReader {
 async function loadStatistics(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {ability, t} = reader
-  const roster = await openRoster(deps, ability, 'read', {...parseRosterChoice(parseQueryParams(ctx), ability), columns: []})
+  const roster = await openRoster(deps, ability, 'read', {
+    ...parseRosterChoice(parseQueryParams(ctx), ability),
+    columns: [],
+  })
   const offered = dimensions.filter((name) => canReadRosterColumn(ability, name))
   return {reader, roster, ...(await statisticsOf(roster, offered, t))}
 }

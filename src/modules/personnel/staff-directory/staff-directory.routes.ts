@@ -1,9 +1,28 @@
 import {type Caller, cached, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, pluckIds, notFound, orNotFound, sumCounts} from '#lib'
+import {forbidden, notFound, orNotFound, pluckIds, sumCounts} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName, listPhoneNumbers} from '#thai'
-import {type Ctx, field, formGroup, pageHead, buildPager, parseQueryParams, type Routes, show, translatorFor, withQuery} from '#web'
-import {encodeOfficialListCursor, applyFilterToOfficialScope, officialListPageSize, type OfficialListParams, parseOfficialListFilter, parseOfficialListCursor, resolveOfficialScope} from '../official/list/list.ts'
+import {
+  buildPager,
+  type Ctx,
+  field,
+  formGroup,
+  pageHead,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+  withQuery,
+} from '#web'
+import {
+  applyFilterToOfficialScope,
+  encodeOfficialListCursor,
+  type OfficialListParams,
+  officialListPageSize,
+  parseOfficialListCursor,
+  parseOfficialListFilter,
+  resolveOfficialScope,
+} from '../official/list/list.ts'
 import {formatPositionName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
@@ -13,7 +32,7 @@ import {unitRows, visibleUnit} from '../unit/unit.store.ts'
 import {isGroup} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
-import {organisationChartPath, canReadStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
+import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
 
 /** The open units of the provinces in which the reader serves or reads files. */
 async function unitsFor(db: Reader, {ability, actor}: Caller) {
@@ -38,7 +57,11 @@ const frameOf = (current: string, t: Translate) => ({
 async function staffDirectoryPage(db: Reader, caller: Caller, query: OfficialListParams, t: Translate) {
   const {directory, units} = await unitsFor(db, caller)
   const filter = parseOfficialListFilter({q: query.q, unit: query.unit})
-  const narrowed = applyFilterToOfficialScope({units: pluckIds(units), own: null, nowOnly: true, key: 0}, filter, directory)
+  const narrowed = applyFilterToOfficialScope(
+    {units: pluckIds(units), own: null, nowOnly: true, key: 0},
+    filter,
+    directory,
+  )
   const {from} = parseOfficialListCursor({after: query.after})
   const found = await listDirectoryStaff(db, narrowed.units ?? [], narrowed.text, query.after, officialListPageSize + 1)
   const last = found.length > officialListPageSize ? found[officialListPageSize - 1] : undefined

@@ -1,7 +1,12 @@
 import {cached, type Reader} from '#core'
 import {parseOfficialListCursor} from '../official/list/list.ts'
 import {leftService} from '../official/official-status.ts'
-import {bucketsFor, listOfficialsWithView, type OfficialListRow, currentOfficialsView} from '../official/search/index.ts'
+import {
+  bucketsFor,
+  currentOfficialsView,
+  listOfficialsWithView,
+  type OfficialListRow,
+} from '../official/search/index.ts'
 
 const inService = {...currentOfficialsView, where: {text: 'official.status <> ?', values: [leftService], leads: false}}
 

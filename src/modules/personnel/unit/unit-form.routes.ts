@@ -22,19 +22,18 @@ import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {
   closeUnit,
-  unitChangeCorrection,
+  loadUnitClosureBlockers,
   mergeUnit,
   moveUnit,
-  loadUnitClosureBlockers,
   openUnit,
   renameUnit,
+  unitChangeCorrection,
 } from './unit.actions.ts'
-import {unitRenameFields, newUnitFields, unitMoveFields, unitChangeDateField} from './unit.fields.ts'
+import {newUnitFields, unitChangeDateField, unitMoveFields, unitRenameFields} from './unit.fields.ts'
 import {allUnits, loadLatestUnitState, visibleUnit} from './unit.store.ts'
-import {shippedUnits, collectUnitSubtree, type Unit, unitKinds, unitsPath} from './unit.ts'
-import {type UnitDirectory, buildUnitDirectory, sortSiblingUnits} from './unit-directory.ts'
+import {collectUnitSubtree, shippedUnits, type Unit, unitKinds, unitsPath} from './unit.ts'
+import {buildUnitDirectory, sortSiblingUnits, type UnitDirectory} from './unit-directory.ts'
 import {unitsForm} from './unit-table-form.ts'
-
 
 /** The texts and links of a page that opens or changes a unit. `follows` lists the consequences of the change. */
 type PageLayout = {title: string; submit: string; action: string; back: string; follows: string[]}
@@ -255,7 +254,11 @@ function changeRoutes(router: Routes, deps: Deps): void {
     ...closure,
     fields: {since: unitChangeDateField},
     async model(record, shown, ctx) {
-      const blocked = buildClosureBlockers(record.unit, await loadUnitClosureBlockers(deps.db, record.unit, record.units), translatorFor(ctx))
+      const blocked = buildClosureBlockers(
+        record.unit,
+        await loadUnitClosureBlockers(deps.db, record.unit, record.units),
+        translatorFor(ctx),
+      )
       return {...(await closure.model(record, shown, ctx)), ...(blocked && {refused: null, blocked})}
     },
     run: (tx, {unit}, input, {version}) => closeUnit(tx, unit.id, {...input, version}),

@@ -1,7 +1,7 @@
 // Moves all people of a unit to another. Takes one statement for each table, however many people there are.
 
 import {inBatches, insertMany, lockRow, type Writer} from '#core'
-import {pluckIds, newId} from '#lib'
+import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {supersedeDatedRows} from '../official/official-file.store.ts'
 import type {OfficialDatedRow, PostingColumns} from '../tables.ts'

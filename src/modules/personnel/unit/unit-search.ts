@@ -4,7 +4,7 @@ import {createObjectCache} from '#lib'
 import type {SearchSource} from '#services/search'
 import {searchText} from '#thai'
 import {isGroup, unitsPath} from './unit.ts'
-import {type UnitDirectory, loadUnitDirectoryOnDate} from './unit-directory.ts'
+import {loadUnitDirectoryOnDate, type UnitDirectory} from './unit-directory.ts'
 
 const withoutDots = (text: string) => text.replaceAll('.', '')
 
@@ -46,9 +46,11 @@ export const unitSearchSource: SearchSource = {
    * makes สขจ a synonym of ขนส่งจังหวัด.
    */
   shortForms: async (db) =>
-    searchedUnits(await loadUnitDirectoryOnDate(db)).flatMap(({unit: {kind, name, abbreviation}}): [string, string][] => {
-      if (kind !== 'agency' || !abbreviation) return []
-      const short = withoutDots(abbreviation.replace(/\.[^.]{2,}\.?$/, ''))
-      return [[searchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name]]
-    }),
+    searchedUnits(await loadUnitDirectoryOnDate(db)).flatMap(
+      ({unit: {kind, name, abbreviation}}): [string, string][] => {
+        if (kind !== 'agency' || !abbreviation) return []
+        const short = withoutDots(abbreviation.replace(/\.[^.]{2,}\.?$/, ''))
+        return [[searchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name]]
+      },
+    ),
 }

@@ -3,21 +3,21 @@ import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {ImportAnswers, ParsedTable} from '#lib/tables'
 import {invalidateAllAbilities} from '#services/accounts'
 import {
-  matchAnswersToQuestions,
-  loadSavedImportAnswers,
+  assertTableHasRows,
+  buildQuestionViews,
   differingFields,
   type ImportHandler,
+  loadSavedImportAnswers,
+  matchAnswersToQuestions,
   noteExistingRow,
-  buildQuestionViews,
-  assertTableHasRows,
-  saveImportAnswers,
   parseTableFile,
+  saveImportAnswers,
 } from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
 import {rejectDuplicateAbbreviation} from './unit.actions.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
-import {validateUnitPlacement, type Unit, unitsPath} from './unit.ts'
-import {normaliseUnitName, createRegisteredUnitFinder, type UnitImportRow, unitImportRows} from './unit-table.ts'
+import {type Unit, unitsPath, validateUnitPlacement} from './unit.ts'
+import {createRegisteredUnitFinder, normaliseUnitName, type UnitImportRow, unitImportRows} from './unit-table.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 type SeedCounts = {added: number; known: number}
@@ -49,7 +49,10 @@ export async function importUnits(
   t: Translate,
 ) {
   const {office} = await unitsIntake(deps, caller)
-  const table = await parseTableFile(deps, file.bytes, unitsForm, {...(await loadSavedImportAnswers(deps.db, office)), ...file.answers})
+  const table = await parseTableFile(deps, file.bytes, unitsForm, {
+    ...(await loadSavedImportAnswers(deps.db, office)),
+    ...file.answers,
+  })
   const answered = matchAnswersToQuestions(file.answers, table.reading)
   const questions = buildQuestionViews(table.reading, t)
   const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
@@ -98,7 +101,8 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKno
   for (const row of rows) {
     const parent = row.parent === null ? null : (unitCalled(row.parent) ?? null)
     const called = lookup.named(row.name).find(({parentId, kind}) => parentId === parent?.id && kind === row.kind)
-    const found = byPlace.get(`${parent?.id ?? null} ${normaliseUnitName(row.name)}`) ?? known.find(({id}) => id === called?.id)
+    const found =
+      byPlace.get(`${parent?.id ?? null} ${normaliseUnitName(row.name)}`) ?? known.find(({id}) => id === called?.id)
     const unit = found ?? newUnit(row, parent)
     named.set(normaliseUnitName(row.name), unit)
     const cells = {...row, name: null, reports_to: row.reportsTo && (unitCalled(row.reportsTo)?.id ?? row.reportsTo)}
@@ -131,7 +135,9 @@ function newUnit({name, abbreviation, ministry, kind}: UnitImportRow, parent: Un
 /** Checks that every unit except a province has a valid place in a tree. */
 function validateNewUnits(known: readonly Unit[], added: readonly Unit[]): Problem[] {
   const all = [...known, ...added]
-  const taken = new Map(known.flatMap(({abbreviation, id}) => (abbreviation ? [[normaliseUnitName(abbreviation), id]] : [])))
+  const taken = new Map(
+    known.flatMap(({abbreviation, id}) => (abbreviation ? [[normaliseUnitName(abbreviation), id]] : [])),
+  )
   return added.flatMap((unit) => {
     const {name, abbreviation} = unit
     const wrong = (reason: string): Problem => ({

@@ -1,6 +1,6 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
-import {type TableForm, buildVocabulary} from '#lib/tables'
+import {buildVocabulary, type TableForm} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit.ts'
 
 /** The columns of a table of units. Each name also serves as the English heading. */

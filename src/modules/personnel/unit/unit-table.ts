@@ -2,7 +2,7 @@
 import {type Message, type Problem, Refusal} from '#lib'
 import {sheetLimits} from '#lib/sheets'
 import {parseCsvSheets} from '#lib/sheets/parse'
-import {cleanCell, readTable, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
+import {cleanCell, formatRowPositions, type ParsedTable, readTable, type TableRow} from '#lib/tables'
 import {arabicDigits, cleanText} from '#thai'
 import {type Unit, type UnitKind, unitKinds} from './unit.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
@@ -28,9 +28,16 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * @throws Refusal invalid with all problems, each with the number of its row as `field`: a unit or abbreviation that
  * appears twice, an unknown or ambiguous parent, or a circle
  */
-export function unitImportRows({rows, reading: {sheets}}: ParsedTable<UnitField>, known: readonly Unit[]): UnitImportRow[] {
+export function unitImportRows(
+  {rows, reading: {sheets}}: ParsedTable<UnitField>,
+  known: readonly Unit[],
+): UnitImportRow[] {
   const items = rows.map(rowOf)
-  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...findDuplicates(items), ...unknownUnits(items, known)]
+  const problems = [
+    ...rows.flatMap((row) => [...wrongCells(row)]),
+    ...findDuplicates(items),
+    ...unknownUnits(items, known),
+  ]
   if (problems.length > 0) throw refusal(problems, sheets)
   return sortParentsFirst(items, sheets).map(({row: _, ...line}) => line)
 }
@@ -65,7 +72,8 @@ function* wrongCells({place: row, values, written, problems}: TableRow<UnitField
   }
 }
 
-const identity = ({name, parent}: NumberedUnitRow): string => `${normaliseUnitName(name)} < ${normaliseUnitName(parent ?? '')}`
+const identity = ({name, parent}: NumberedUnitRow): string =>
+  `${normaliseUnitName(name)} < ${normaliseUnitName(parent ?? '')}`
 
 /** Normalises a unit name for comparison by removing whitespace and converting Thai digits. */
 export const normaliseUnitName = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')

@@ -8,24 +8,30 @@ import {leftService} from '../official/official-status.ts'
 import {moveMergedUnitPositions} from '../position/position.actions.ts'
 import {countUnitPositions} from '../position/position-merger.store.ts'
 import type {UnitStateTable} from '../tables.ts'
-import type {NewUnit, UnitRenameInput, UnitMoveInput} from './unit.fields.ts'
+import type {NewUnit, UnitMoveInput, UnitRenameInput} from './unit.fields.ts'
 import {
   allUnits,
+  countUnitStaff,
   insertUnitState,
   insertUnits,
+  listUnitStates,
   loadLatestUnitState,
   lockProvince,
-  countUnitStaff,
   provinceOfUnit,
-  toOpenUnitState,
-  listUnitStates,
   supersedeUnitState,
+  toOpenUnitState,
   unitRows,
   visibleUnit,
 } from './unit.store.ts'
-import {validateUnitChangeDate, isUnitNameTaken, validateUnitPlacement, collectUnitSubtree, type Unit, type UnitState} from './unit.ts'
+import {
+  collectUnitSubtree,
+  isUnitNameTaken,
+  type Unit,
+  type UnitState,
+  validateUnitChangeDate,
+  validateUnitPlacement,
+} from './unit.ts'
 import {moveMergedUnitStaff} from './unit-merger.store.ts'
-
 
 /**
  * Loads a unit to be changed, with all other units. Locks the trees of the province.
@@ -137,7 +143,11 @@ export async function loadUnitClosureBlockers(db: Reader, unit: Unit, units: rea
   const inside = units.filter(
     (each) => each.closedOn === null && (each.parentId === unit.id || each.reportsToId === unit.id),
   )
-  return {people: await countUnitStaff(db, unit.id, leftService), posts: await countUnitPositions(db, unit.id), units: inside}
+  return {
+    people: await countUnitStaff(db, unit.id, leftService),
+    posts: await countUnitPositions(db, unit.id),
+    units: inside,
+  }
 }
 
 /** Closes an empty unit on a day. @throws Refusal conflict with the number of people, posts and units in it */
@@ -197,7 +207,8 @@ function requireMergeTarget(units: readonly Unit[], unit: Unit, intoId: string):
   if (!into || into.closedOn !== null || into.provinceId !== unit.provinceId || into.id === unit.id)
     throw invalidField('intoId', 'form.choiceUnknown')
   const inside =
-    collectUnitSubtree(units, unit.id, 'belongs-to').has(into.id) || collectUnitSubtree(units, unit.id, 'reports-to').has(into.id)
+    collectUnitSubtree(units, unit.id, 'belongs-to').has(into.id) ||
+    collectUnitSubtree(units, unit.id, 'reports-to').has(into.id)
   if (inside) throw invalidField('intoId', 'personnel.unit.mergeIntoPart')
   return into
 }

@@ -1,5 +1,5 @@
 import {type Ability, type Action, can, type Translate} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {fact, type Panel, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
@@ -144,7 +144,12 @@ function describeStates(states: readonly UnitStateTable[], named: FindUnit, lang
   }))
 }
 
-function describeChange(state: UnitStateTable, before: UnitStateTable | undefined, named: FindUnit, t: Translate): string[] {
+function describeChange(
+  state: UnitStateTable,
+  before: UnitStateTable | undefined,
+  named: FindUnit,
+  t: Translate,
+): string[] {
   const name = (id: string | null) => named(id)?.name ?? ''
   if (!before) return [t('personnel.unit.told.first', {name: state.name})]
   if (state.mergedIntoId) return [t('personnel.unit.told.merged', {unit: name(state.mergedIntoId)})]

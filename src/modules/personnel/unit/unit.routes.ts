@@ -3,14 +3,14 @@ import {notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, readThaiDate, searchText} from '#thai'
-import {type Ctx, idParam, pageHead, loadRecordPanels, type Routes, show, translatorFor, withQuery} from '#web'
+import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
 import {actingPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, listUnitStates, listUnitsOnDate, visibleUnit} from './unit.store.ts'
-import {parentColumnByTree, type UnitTree, unitTrees, type Unit, unitsPath} from './unit.ts'
+import {parentColumnByTree, type Unit, type UnitTree, unitsPath, unitTrees} from './unit.ts'
 import {sortSiblingUnits} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 
@@ -176,7 +176,9 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
     text: single(ctx.query.q).trim().slice(0, 255),
   }
   const units =
-    on === null ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null) : await listUnitsOnDate(deps.db, on)
+    on === null
+      ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null)
+      : await listUnitsOnDate(deps.db, on)
   const people = on === null ? await countVisibleStaff(deps, ability) : null
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}

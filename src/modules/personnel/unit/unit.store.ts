@@ -156,7 +156,14 @@ export async function insertUnitState(
     .execute()
 }
 
-export const toOpenUnitState = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit | UnitState): UnitState => ({
+export const toOpenUnitState = ({
+  name,
+  abbreviation,
+  parentId,
+  reportsToId,
+  ministry,
+  kind,
+}: Unit | UnitState): UnitState => ({
   name,
   abbreviation,
   parentId,

@@ -24,7 +24,10 @@ export const unitTrees = ['belongs-to', 'reports-to'] as const
 export type UnitTree = (typeof unitTrees)[number]
 
 type Link = 'parentId' | 'reportsToId'
-export const parentColumnByTree = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<UnitTree, Link>
+export const parentColumnByTree = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<
+  UnitTree,
+  Link
+>
 
 type Linked = Pick<Unit, 'id' | 'parentId' | 'reportsToId'>
 

@@ -3,7 +3,7 @@ import {type ImportTarget, wordKey} from '#lib/tables'
 import {isGroup} from '../unit/unit.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {type ImportUnit, unitLookup} from './unit-lookup.ts'
-import {toImportUnits} from './unit-words.ts'
+import {toImportUnits} from './unit-vocabulary.ts'
 
 /** The minimum length of an office name to look for, because a shorter name could occur inside any word. */
 const minNameLength = 5

@@ -6,9 +6,15 @@ import {plainNumber} from '#thai'
 import {civilServant, type PersonnelType} from '../official/official.ts'
 import {type PositionLevel, type PositionType, typeOfLevel} from '../position/position-level.ts'
 import {personnelColumnHeading} from './columns.ts'
-import {invalidCell, workbookMessage, readOptionalText} from './read-cell.ts'
+import {invalidCell, readOptionalText, workbookMessage} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
-import {readLevelCell, readPersonnelTypeCell, readPositionTypeCell, missingPositionLevelError, missingPositionTypeError} from './read-position.ts'
+import {
+  missingPositionLevelError,
+  missingPositionTypeError,
+  readLevelCell,
+  readPersonnelTypeCell,
+  readPositionTypeCell,
+} from './read-position.ts'
 import type {ParsedOfficialRow} from './reading.ts'
 import type {FieldCells} from './row-cells.ts'
 

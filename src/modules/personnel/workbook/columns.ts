@@ -27,7 +27,11 @@ const table = [
 export type PersonnelColumnField = (typeof table)[number][0]
 
 /** All columns, in the order of an export. */
-export const personnelWorkbookColumns: readonly PersonnelWorkbookColumn[] = table.map(([field, heading, required]) => ({field, heading, required}))
+export const personnelWorkbookColumns: readonly PersonnelWorkbookColumn[] = table.map(([field, heading, required]) => ({
+  field,
+  heading,
+  required,
+}))
 
 const byField = new Map(personnelWorkbookColumns.map((column) => [column.field, column]))
 

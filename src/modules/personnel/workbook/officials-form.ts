@@ -3,9 +3,16 @@ import type {Column, TableForm} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'
 import {isWholeName, splitNameCell, splitTitleAndName} from './name-parts.ts'
-import {staffCategoryVocabulary, positionLevelVocabulary, splitTitleIfLevelMatches, mayHaveLevel, officialStatusVocabulary, positionTypeVocabulary} from './position-words.ts'
+import {
+  mayHaveLevel,
+  officialStatusVocabulary,
+  positionLevelVocabulary,
+  positionTypeVocabulary,
+  splitTitleIfLevelMatches,
+  staffCategoryVocabulary,
+} from './position-vocabulary.ts'
 import type {ImportUnit} from './unit-lookup.ts'
-import {unitVocabularies} from './unit-words.ts'
+import {unitVocabularies} from './unit-vocabulary.ts'
 
 /**
  * The fields read from a personnel workbook. `besideName` is not a column, but any text that follows a name in its

@@ -17,5 +17,7 @@ export const workbookMessage = (reason: string, values?: Message['values']): Mes
 export function readOptionalText(text: string): CellParseResult<string | null> {
   if (isBlankOrDash(text)) return validCell(null)
   const length = text.length > maxTextLength ? [...text].length : 0
-  return length > maxTextLength ? invalidCell(workbookMessage('cell.tooLong', {length, longest: maxTextLength})) : validCell(text)
+  return length > maxTextLength
+    ? invalidCell(workbookMessage('cell.tooLong', {length, longest: maxTextLength}))
+    : validCell(text)
 }

@@ -1,7 +1,7 @@
 // Reads a personnel workbook from its bytes, in a worker thread.
 import {checkFileSize, runInWorker} from '#lib/sheets'
-import {type WorkbookParseSummary, type WorkbookParseOptions, assembleWorkbookReading} from './read-officials.ts'
-import type {RefusedRow, ParsedOfficialRow, WorkbookReading} from './reading.ts'
+import {assembleWorkbookReading, type WorkbookParseOptions, type WorkbookParseSummary} from './read-officials.ts'
+import type {ParsedOfficialRow, RefusedRow, WorkbookReading} from './reading.ts'
 
 export type WorkbookParseTask = {bytes: Uint8Array} & WorkbookParseOptions
 export type ParsedRowBatch = {rows: ParsedOfficialRow[]} | {refused: RefusedRow[]}

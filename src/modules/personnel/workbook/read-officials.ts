@@ -1,10 +1,10 @@
 // Reads a personnel workbook. Each row gives an official, or is refused with a helpful reason.
-import {type Sheet, formatCellAsText} from '#lib/sheets'
+import {formatCellAsText, type Sheet} from '#lib/sheets'
 import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
 import {officialsForm, type TableField} from './officials-form.ts'
 import {createOfficialRowParser} from './read-row.ts'
-import type {RefusedRow, ParsedOfficialRow, WorkbookReading} from './reading.ts'
+import type {ParsedOfficialRow, RefusedRow, WorkbookReading} from './reading.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 export type WorkbookParseOptions = {
@@ -32,7 +32,11 @@ export function parseOfficialSheets(sheets: readonly Sheet[], options: WorkbookP
 }
 
 /** Combines a parse summary with its rows. Problems with the headings come before the problems of rows. */
-export const assembleWorkbookReading = (frame: WorkbookParseSummary, rows: ParsedOfficialRow[], refused: RefusedRow[]): WorkbookReading => ({
+export const assembleWorkbookReading = (
+  frame: WorkbookParseSummary,
+  rows: ParsedOfficialRow[],
+  refused: RefusedRow[],
+): WorkbookReading => ({
   ...frame,
   rows,
   refused,
@@ -40,7 +44,11 @@ export const assembleWorkbookReading = (frame: WorkbookParseSummary, rows: Parse
 })
 
 /** Parses a personnel workbook like `parseOfficialSheets`, but passes each row to `taker` as soon as it is parsed. */
-export function readEachOfficial(sheets: readonly Sheet[], options: WorkbookParseOptions, taker: RowHandler): WorkbookParseSummary {
+export function readEachOfficial(
+  sheets: readonly Sheet[],
+  options: WorkbookParseOptions,
+  taker: RowHandler,
+): WorkbookParseSummary {
   const {reading, rows} = officialsTable(sheets, options)
   const frame: WorkbookParseSummary = {read: rows.length, warnings: [], table: reading}
   const readRow = createOfficialRowParser(options)
@@ -55,6 +63,10 @@ export function readEachOfficial(sheets: readonly Sheet[], options: WorkbookPars
 }
 
 const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<TableField>) => ({
-  name: fullName({title: formatCellAsText(title), firstName: formatCellAsText(firstName), surname: formatCellAsText(surname)}),
+  name: fullName({
+    title: formatCellAsText(title),
+    firstName: formatCellAsText(firstName),
+    surname: formatCellAsText(surname),
+  }),
   nationalId: formatCellAsText(nationalId),
 })

@@ -1,10 +1,10 @@
 // The worker thread of `readOfficialsFile`. It sends rows while it reads others, so that it never holds all of them.
 
-import {serveWorkerTasks, sendInPieces} from '#lib/sheets'
+import {sendInPieces, serveWorkerTasks} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {type WorkbookParseSummary, readEachOfficial} from './read-officials.ts'
+import {readEachOfficial, type WorkbookParseSummary} from './read-officials.ts'
 import type {ParsedRowBatch, WorkbookParseTask} from './read-officials-file.ts'
-import type {RefusedRow, ParsedOfficialRow} from './reading.ts'
+import type {ParsedOfficialRow, RefusedRow} from './reading.ts'
 
 await serveWorkerTasks<WorkbookParseTask, ParsedRowBatch, WorkbookParseSummary>(async ({bytes, ...options}, send) => {
   const sheets = await parseSheets(bytes)

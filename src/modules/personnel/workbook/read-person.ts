@@ -1,7 +1,7 @@
 // Reads the cells with an official's national id, title and names.
 import {readNationalId, readPersonName, readTitle, splitTitle} from '#thai'
 import {personnelColumnHeading} from './columns.ts'
-import {invalidCell, validCell, workbookMessage, type CellParseResult} from './read-cell.ts'
+import {type CellParseResult, invalidCell, validCell, workbookMessage} from './read-cell.ts'
 
 export function readNationalIdCell(text: string): CellParseResult<string> {
   const id = readNationalId(text)
@@ -19,7 +19,10 @@ export function readTitleCell(text: string, firstName: string): CellParseResult<
   }
   const split = splitTitle(firstName)
   if (!split) return invalidCell(missingCellMessage('title'), workbookMessage('title.choices'))
-  return invalidCell(workbookMessage('title.glued'), workbookMessage('title.split', {title: split.title, name: split.rest}))
+  return invalidCell(
+    workbookMessage('title.glued'),
+    workbookMessage('title.split', {title: split.title, name: split.rest}),
+  )
 }
 
 /** The first name, without the title if that is repeated there. */
@@ -37,4 +40,5 @@ function readName(field: 'firstName' | 'surname', text: string): CellParseResult
 }
 
 /** The problem of an empty cell that is required. */
-export const missingCellMessage = (field: Parameters<typeof personnelColumnHeading>[0]) => workbookMessage('cell.missing', {column: personnelColumnHeading(field)})
+export const missingCellMessage = (field: Parameters<typeof personnelColumnHeading>[0]) =>
+  workbookMessage('cell.missing', {column: personnelColumnHeading(field)})

@@ -12,19 +12,25 @@ import {
   readPositionType,
   typeOfLevel,
 } from '../position/position-level.ts'
-import {invalidCell, validCell, workbookMessage, type CellParseResult} from './read-cell.ts'
+import {type CellParseResult, invalidCell, validCell, workbookMessage} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
 
 export function readPersonnelTypeCell(text: string): CellParseResult<PersonnelType> {
   const type = isBlankOrDash(text) ? civilServant : readPersonnelType(text)
   if (type) return validCell(type)
-  return invalidCell(workbookMessage('personnelType.unknown', {value: text}), workbookMessage('choices', {choices: personnelTypes.join(', ')}))
+  return invalidCell(
+    workbookMessage('personnelType.unknown', {value: text}),
+    workbookMessage('choices', {choices: personnelTypes.join(', ')}),
+  )
 }
 
 export function readStatusCell(text: string): CellParseResult<OfficialStatus> {
   const status = isBlankOrDash(text) ? atWork : readOfficialStatus(text)
   if (status) return validCell(status)
-  return invalidCell(workbookMessage('status.unknown', {value: text}), workbookMessage('choices', {choices: officialStatuses.join(', ')}))
+  return invalidCell(
+    workbookMessage('status.unknown', {value: text}),
+    workbookMessage('choices', {choices: officialStatuses.join(', ')}),
+  )
 }
 
 /** The position type of a civil servant; null if the cell is empty. */
@@ -54,8 +60,12 @@ export function missingPositionTypeError(level: PositionLevel | null) {
 }
 
 export function missingPositionLevelError(type: PositionType | null) {
-  const choices = type === null ? positionTypes.flatMap((each) => levelsByPositionType[each]) : levelsByPositionType[type]
-  return invalidCell(missingCellMessage('positionLevel'), workbookMessage('choices', {choices: [...new Set(choices)].join(', ')}))
+  const choices =
+    type === null ? positionTypes.flatMap((each) => levelsByPositionType[each]) : levelsByPositionType[type]
+  return invalidCell(
+    missingCellMessage('positionLevel'),
+    workbookMessage('choices', {choices: [...new Set(choices)].join(', ')}),
+  )
 }
 
 /** Pay in satang; null if there is none. */

@@ -1,26 +1,35 @@
 // Reads one row of the workbook: an official, or everything that is wrong with it.
 
 import {parsePastedAddress} from '#lib'
-import {type CellProblem, isBlankOrDash, type ImportRemark, type TableRow} from '#lib/tables'
+import {type CellProblem, type ImportRemark, isBlankOrDash, type TableRow} from '#lib/tables'
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {isGroup} from '../unit/unit.ts'
 import {readCivilPosition} from './civil-position.ts'
-import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from './columns.ts'
-import {invalidCell, validCell, workbookMessage, type CellParseResult, readOptionalText} from './read-cell.ts'
-import {missingCellMessage, readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
+import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from './columns.ts'
+import {type CellParseResult, invalidCell, readOptionalText, validCell, workbookMessage} from './read-cell.ts'
+import {
+  missingCellMessage,
+  readFirstNameCell,
+  readNationalIdCell,
+  readSurnameCell,
+  readTitleCell,
+} from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
 import type {OfficialField, ParsedOfficial, ParsedOfficialRow} from './reading.ts'
 import {type FieldCells, rowCells} from './row-cells.ts'
 import type {ImportUnit} from './unit-lookup.ts'
-
 
 const maxAgeYears = 100
 const minEntryAgeYears = 15
 const yearsAhead = 1
 
 function readDayCell(text: string, field: PersonnelColumnField): CellParseResult<Day> {
-  if (text === '') return invalidCell(workbookMessage('cell.missing', {column: personnelColumnHeading(field)}), workbookMessage('cell.writeDay'))
+  if (text === '')
+    return invalidCell(
+      workbookMessage('cell.missing', {column: personnelColumnHeading(field)}),
+      workbookMessage('cell.writeDay'),
+    )
   const read = readThaiDate(text)
   return read.ok ? validCell(read.day) : invalidCell(read.problem, workbookMessage('cell.writeDay'))
 }
@@ -31,7 +40,8 @@ const readOptionalDayCell = (text: string, field: PersonnelColumnField): CellPar
 
 /** A birth date must not be in the future or over a hundred years ago. */
 function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
-  if (birth > today) return invalidCell(workbookMessage('day.birthAhead', {day: birth}), workbookMessage('day.checkYear'))
+  if (birth > today)
+    return invalidCell(workbookMessage('day.birthAhead', {day: birth}), workbookMessage('day.checkYear'))
   if (birth < addYears(today, -maxAgeYears))
     return invalidCell(workbookMessage('day.birthTooLong', {day: birth}), workbookMessage('day.checkYear'))
   return validCell(birth)
@@ -42,12 +52,14 @@ function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
  */
 function checkEntry(entered: Day, birth: Day | null, today: Day): CellParseResult<Day> {
   if (birth !== null && entered < addYears(birth, minEntryAgeYears))
-    return invalidCell(workbookMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}), workbookMessage('day.checkBoth'))
+    return invalidCell(
+      workbookMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}),
+      workbookMessage('day.checkBoth'),
+    )
   if (entered > addYears(today, yearsAhead))
     return invalidCell(workbookMessage('day.entryAhead', {day: entered}), workbookMessage('day.checkYear'))
   return validCell(entered)
 }
-
 
 /** An e-mail address without what was pasted around it. It must have a name, an @ and a domain. */
 function readEmailCell(cell: string): CellParseResult<string | null> {
@@ -72,7 +84,9 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
     const position = readCivilPosition(cells)
-    const unit = cell('unit') ? validCell(cell('group') || cell('unit')) : invalidCell(missingCellMessage('unit'), workbookMessage('unit.write'))
+    const unit = cell('unit')
+      ? validCell(cell('group') || cell('unit'))
+      : invalidCell(missingCellMessage('unit'), workbookMessage('unit.write'))
     const {title, firstName, surname} = readNameCells(cells)
     const {birthDate, enteredOn} = readBirthAndEntryDates(cells, today)
     const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
@@ -100,8 +114,10 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
     }
     problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
     if (!isWhole(official, problems)) return {read: null, problems, warnings}
-    for (const unusual of findUnusualOfficialValues(null, official, today, false)) cells.warn(unusual.field, unusual.message)
-    if (row.written.besideName) cells.warn('surname', workbookMessage('surname.beside', {text: String(row.written.besideName)}))
+    for (const unusual of findUnusualOfficialValues(null, official, today, false))
+      cells.warn(unusual.field, unusual.message)
+    if (row.written.besideName)
+      cells.warn('surname', workbookMessage('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
     return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
@@ -118,7 +134,9 @@ function presentFields(): (has: (field: PersonnelColumnField) => boolean) => Off
     const set = personnelWorkbookColumns.reduce((bits, {field}) => bits * 2 + Number(has(field)), 0)
     const list =
       lists.get(set) ??
-      personnelWorkbookColumns.flatMap(({field}) => (field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field))
+      personnelWorkbookColumns.flatMap(({field}) =>
+        field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field,
+      )
     lists.set(set, list)
     return list
   }

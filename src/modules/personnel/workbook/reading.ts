@@ -1,5 +1,5 @@
 // The result of reading a personnel workbook: officials, refused rows, and warnings.
-import type {CellProblem, TableReadReport, ImportRemark} from '#lib/tables'
+import type {CellProblem, ImportRemark, TableReadReport} from '#lib/tables'
 import type {Day} from '#thai'
 import type {PersonnelType} from '../official/official.ts'
 import type {OfficialStatus} from '../official/official-status.ts'

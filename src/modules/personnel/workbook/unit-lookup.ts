@@ -58,7 +58,8 @@ export function unitLookup(units: readonly ImportUnit[]) {
     /** The keys of the names by which an office is called. */
     namesOf: (office: ImportUnit): string[] => officeKeys(office, provinceOf(office)),
     /** Finds all units with this name, ignoring a department or ministry written after it. */
-    named: (text: string): readonly ImportUnit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
+    named: (text: string): readonly ImportUnit[] =>
+      find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
     /** Finds the offices whose abbreviation, without its province suffix, equals the text. */
     abbreviated: (text: string): readonly ImportUnit[] => stems.get(wordKey(text)) ?? [],
     /** Finds the offices whose full names occur in a sentence. */

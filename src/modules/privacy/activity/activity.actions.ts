@@ -3,8 +3,8 @@ import {conflict, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {field, type Input} from '#web'
 import {requireOwnProvinceId} from '../law.ts'
-import {processingActivities, selectProcessingActivities, processingActivitySubject} from './activity.store.ts'
-import {listProcessingActivities, lawfulBases} from './activity.ts'
+import {processingActivities, processingActivitySubject, selectProcessingActivities} from './activity.store.ts'
+import {lawfulBases, listProcessingActivities} from './activity.ts'
 
 const longTextOptions = {rows: 3, help: true} as const
 
@@ -38,7 +38,9 @@ export async function saveProcessingActivity(
   const outside = {name: name ?? '', whom, held, ...shared, ended: Number(ended)}
   if (key === null) return processingActivities.add(tx, null, {unitId, ...outside})
   await lockProvince(tx.db, unitId)
-  const activity = listProcessingActivities(await selectProcessingActivities(tx.db, unitId), translator('th')).find((it) => it.key === key)
+  const activity = listProcessingActivities(await selectProcessingActivities(tx.db, unitId), translator('th')).find(
+    (it) => it.key === key,
+  )
   if (!activity) throw notFound()
   if (version !== (activity.row?.version ?? 0)) throw conflict('refusal.changed')
   if (activity.row) await processingActivities.change(tx, activity.row, activity.isOwn ? shared : outside)

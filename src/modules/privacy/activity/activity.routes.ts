@@ -10,8 +10,18 @@ import {requireOwnProvinceId} from '../law.ts'
 import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {processingActivityFields, saveProcessingActivity} from './activity.actions.ts'
-import {processingActivitiesPath, processingActivityPath, selectProcessingActivities, processingActivitySubject} from './activity.store.ts'
-import {type ProcessingActivity, listProcessingActivities, describeProcessingActivity, buildProcessingRecordBlocks} from './activity.ts'
+import {
+  processingActivitiesPath,
+  processingActivityPath,
+  processingActivitySubject,
+  selectProcessingActivities,
+} from './activity.store.ts'
+import {
+  buildProcessingRecordBlocks,
+  describeProcessingActivity,
+  listProcessingActivities,
+  type ProcessingActivity,
+} from './activity.ts'
 
 const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', processingActivitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: processingActivitiesPath}]
@@ -36,7 +46,11 @@ export const processingActivityCard: PrivacyCardBuilder = async (deps, _caller, 
 }
 
 export function processingActivityRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: processingActivitiesPath, view: 'privacy/activities', page: (ctx) => loadList(ctx, deps)})
+  listRoutes(router, deps, {
+    path: processingActivitiesPath,
+    view: 'privacy/activities',
+    page: (ctx) => loadList(ctx, deps),
+  })
   router.get(`${processingActivitiesPath}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
@@ -113,7 +127,9 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     ...pageHead(it.name, ...above(t)),
     badge: badgeOf(it, t),
     callout: null,
-    ways: canEdit(ctx) ? [{label: t('processing.edit'), href: `${processingActivityPath(it.key)}/edit`, next: !it.row}] : [],
+    ways: canEdit(ctx)
+      ? [{label: t('processing.edit'), href: `${processingActivityPath(it.key)}/edit`, next: !it.row}]
+      : [],
     cards: [
       {title: t('processing.one'), facts: describeProcessingActivity(it, t)},
       {title: t('processing.columns'), facts: await describeCopiedColumns(deps, it.key, lang)},

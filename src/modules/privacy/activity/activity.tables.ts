@@ -122,7 +122,9 @@ export type BuiltInActivityCode = keyof typeof builtInActivities
 export const builtInActivityCodes = Object.keys(builtInActivities) as BuiltInActivityCode[]
 
 const tablePrefixes = builtInActivityCodes
-  .flatMap((code) => Object.entries<DataCopyRule>(builtInActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})))
+  .flatMap((code) =>
+    Object.entries<DataCopyRule>(builtInActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})),
+  )
   .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 

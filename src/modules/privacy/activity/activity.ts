@@ -44,7 +44,10 @@ export type ProcessingActivity = {
   row: ProcessingActivityTable | undefined
 }
 
-export const listProcessingActivities = (rows: readonly ProcessingActivityTable[], t: Translate): ProcessingActivity[] => [
+export const listProcessingActivities = (
+  rows: readonly ProcessingActivityTable[],
+  t: Translate,
+): ProcessingActivity[] => [
   ...builtInActivityCodes.map((code) => {
     const textOf = (part: string) => t(`processing.own.${code}.${part}`)
     const row = rows.find((each) => each.code === code)
@@ -55,7 +58,10 @@ export const listProcessingActivities = (rows: readonly ProcessingActivityTable[
     .map((row) => ({key: row.id, isOwn: false, name: row.name, whom: row.whom ?? '', held: row.held ?? '', row})),
 ]
 
-export function describeProcessingActivity({isOwn, whom, held, row}: ProcessingActivity, t: Translate): {label: string; value: string | null}[] {
+export function describeProcessingActivity(
+  {isOwn, whom, held, row}: ProcessingActivity,
+  t: Translate,
+): {label: string; value: string | null}[] {
   const values = {
     whom,
     held,
@@ -68,7 +74,10 @@ export function describeProcessingActivity({isOwn, whom, held, row}: ProcessingA
   return Object.entries(values).map(([name, value]) => ({label: t(`processing.field.${name}`), value: value || null}))
 }
 
-export const buildProcessingRecordBlocks = (activities: readonly ProcessingActivity[], t: Translate): LivePageBlock[] => [
+export const buildProcessingRecordBlocks = (
+  activities: readonly ProcessingActivity[],
+  t: Translate,
+): LivePageBlock[] => [
   {text: t('processing.rights')},
   ...activities
     .filter(({row}) => !row?.ended)

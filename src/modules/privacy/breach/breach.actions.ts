@@ -1,26 +1,44 @@
-import {formatTrailActor, assertUnchanged, type Caller, type Deps, hasRole, recordKinds, type Tx, translator} from '#core'
+import {
+  assertUnchanged,
+  type Caller,
+  type Deps,
+  formatTrailActor,
+  hasRole,
+  recordKinds,
+  type Tx,
+  translator,
+} from '#core'
 import {conflict, invalidField} from '#lib'
 import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {attachUploads, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
-import {toEventFilter, listReadableEvents, describeEventType, loadReadableRecordSets} from '#services/history'
-import {bangkokDay, bangkokInstant, bangkokDateTime, type Day, formatDay} from '#thai'
+import {describeEventType, listReadableEvents, loadReadableRecordSets, toEventFilter} from '#services/history'
+import {bangkokDateTime, bangkokDay, bangkokInstant, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {loadBreachTimeLimits, requireOwnProvinceId} from '../law.ts'
-import type {BreachDetailsInput, BreachNoticeInput, BreachSupplementInput, DataSubjectNotificationInput} from './breach.fields.ts'
-import {breachNoticeTemplate, sentBreachSupplementTemplate, supplementReason, dataSubjectNotificationTemplate} from './breach.papers.ts'
+import type {
+  BreachDetailsInput,
+  BreachNoticeInput,
+  BreachSupplementInput,
+  DataSubjectNotificationInput,
+} from './breach.fields.ts'
+import {
+  breachNoticeTemplate,
+  dataSubjectNotificationTemplate,
+  sentBreachSupplementTemplate,
+  supplementReason,
+} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {
+  type BreachStepName,
   type BreachTable,
+  breachSteps,
   breachSubject,
   hoursLater,
-  noticeCompletedOn,
   listUnwrittenNoticeParts,
-  type BreachStepName,
-  breachSteps,
+  noticeCompletedOn,
 } from './breach.ts'
-
 
 /**
  * The subjects included in an audit trail extract: access to the system, imports and exports, and personnel files.
@@ -44,7 +62,8 @@ async function buildTrailExtract(deps: Deps, {actor, ability}: Pick<Caller, 'act
   const filter = toEventFilter({from, to, subject: null, id: null, type: null, account: null})
   const events = await listReadableEvents(deps.db, ability, reached, filter, null, maxExtractEvents + 1)
   if (events.length === 0) throw invalidField('from', 'dataBreach.problem.noEvents')
-  if (events.length > maxExtractEvents) throw invalidField('from', 'dataBreach.problem.manyEvents', {most: maxExtractEvents})
+  if (events.length > maxExtractEvents)
+    throw invalidField('from', 'dataBreach.problem.manyEvents', {most: maxExtractEvents})
   const rows = events
     .reverse()
     .map((event) => [
@@ -65,14 +84,24 @@ async function buildTrailExtract(deps: Deps, {actor, ability}: Pick<Caller, 'act
  * Locks a data breach and checks that the step is currently available.
  * @throws Refusal `not-found`, `forbidden` or `conflict`
  */
-async function lockBreachForStep(tx: Tx, step: BreachStepName, id: string, version: number | null): Promise<BreachTable> {
+async function lockBreachForStep(
+  tx: Tx,
+  step: BreachStepName,
+  id: string,
+  version: number | null,
+): Promise<BreachTable> {
   const row = await breaches.lockForUpdate(tx, id, breachSteps[step].action, null)
   if (row.destroyedOn || !breachSteps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
   if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...facts}: BreachDetailsInput, knownBefore: string) {
+async function columnsOf(
+  tx: Tx,
+  deps: Deps,
+  {knownOn, knownTime, kinds, ...facts}: BreachDetailsInput,
+  knownBefore: string,
+) {
   const knownAt = knownOn && knownTime ? bangkokInstant(knownOn, knownTime) : knownBefore
   const dueAt = hoursLater(knownAt, (await loadBreachTimeLimits(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
   return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
@@ -126,11 +155,23 @@ export async function recordBreachNotice(tx: Tx, deps: Deps, id: string, input: 
   await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: bangkokInstant(notifiedOn, notifiedTime)})
 }
 
-export async function recordBreachSupplement(tx: Tx, deps: Deps, id: string, input: BreachSupplementInput, version: number) {
+export async function recordBreachSupplement(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: BreachSupplementInput,
+  version: number,
+) {
   await send(tx, deps, await lockBreachForStep(tx, 'supplement', id, version), input.lastSentOn, input)
 }
 
-export async function recordDataSubjectNotification(tx: Tx, deps: Deps, id: string, input: DataSubjectNotificationInput, version: number) {
+export async function recordDataSubjectNotification(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: DataSubjectNotificationInput,
+  version: number,
+) {
   await breaches.change(tx, await lockBreachForStep(tx, 'telling', id, version), input, 'told')
   await archiveIssuedDocument(tx, deps, dataSubjectNotificationTemplate, id, {on: input.toldOn})
 }
@@ -171,7 +212,13 @@ export async function withdrawBreachNotification(
   input: {sending: keyof typeof clearedColumns; reason: string},
   version: number,
 ) {
-  await breaches.change(tx, await lockBreachForStep(tx, 'mistake', id, version), clearedColumns[input.sending], 'taken-back', {
-    reason: input.reason,
-  })
+  await breaches.change(
+    tx,
+    await lockBreachForStep(tx, 'mistake', id, version),
+    clearedColumns[input.sending],
+    'taken-back',
+    {
+      reason: input.reason,
+    },
+  )
 }

@@ -4,7 +4,7 @@ import type {OriginalInput} from '#services/documents'
 import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
-import {type BreachTable, breachKinds, hasInstantPassed, breachRiskLevels} from './breach.ts'
+import {type BreachTable, breachKinds, breachRiskLevels, hasInstantPassed} from './breach.ts'
 
 const longText = field.textarea(4000, {rows: 3, optional: true, help: true})
 const letter = field.text(120, {optional: true})
@@ -56,7 +56,9 @@ export const dataSubjectNotificationFields = {
 }
 
 export type BreachDetailsInput = Input<typeof breachDetailFields>
-export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason'> & {withoutReason?: boolean} & OriginalInput
+export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason'> & {
+  withoutReason?: boolean
+} & OriginalInput
 export type BreachSupplementInput = Input<typeof breachSupplementFields> & OriginalInput
 export type DataSubjectNotificationInput = Input<typeof dataSubjectNotificationFields>
 
@@ -78,7 +80,10 @@ export const validateBreachDetails = (
  * Checks that the date on which a breach notice became complete lies between the first notice and the latest
  * supplement.
  */
-export function validateNoticeCompletionDate(completedOn: Day | null | undefined, {notifiedAt, lastSentOn}: BreachTable) {
+export function validateNoticeCompletionDate(
+  completedOn: Day | null | undefined,
+  {notifiedAt, lastSentOn}: BreachTable,
+) {
   if (!completedOn || !notifiedAt || !lastSentOn) return []
   const from = bangkokDay(notifiedAt)
   const isBetween = from <= completedOn && completedOn <= lastSentOn

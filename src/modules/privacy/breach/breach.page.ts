@@ -1,5 +1,5 @@
 import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
-import {shortIdCode, readJson} from '#lib'
+import {readJson, shortIdCode} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {pageHead} from '#web'
 import {loadBreachTimeLimits} from '../law.ts'
@@ -9,11 +9,11 @@ import {
   type BreachTable,
   breachesPath,
   breachPath,
-  breachSubject,
-  listPendingBreachNotices,
-  listMissingNoticeParts,
-  listUnwrittenNoticeParts,
   breachSteps,
+  breachSubject,
+  listMissingNoticeParts,
+  listPendingBreachNotices,
+  listUnwrittenNoticeParts,
 } from './breach.ts'
 
 const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
@@ -87,7 +87,9 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     .map((kind) => t(`dataBreach.kinds.${kind}`))
     .join(', ')
   // Suggest completing the missing details first, because a supplement without them would add nothing.
-  const next: string[] = listPendingBreachNotices(row).map((it) => (it === 'supplement' && listUnwrittenNoticeParts(row).length > 0 ? 'facts' : it))
+  const next: string[] = listPendingBreachNotices(row).map((it) =>
+    it === 'supplement' && listUnwrittenNoticeParts(row).length > 0 ? 'facts' : it,
+  )
   const documentLink = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
     href: `${path}/papers/${name}`,

@@ -4,14 +4,14 @@ import {headingBlock, textBlock} from '#services/approvals'
 import {
   type Authorship,
   type DocumentTemplate,
-  loadDocumentEdition,
-  listDocumentEditions,
   findSignedOriginal,
+  listDocumentEditions,
+  loadDocumentEdition,
   type RequireAuthor,
   readArchivedLetter,
 } from '#services/documents'
-import {bangkokDay, bangkokDateTime, formatDay} from '#thai'
-import {privacyDocumentView, buildPrivacyLetter} from '../paper.ts'
+import {bangkokDateTime, bangkokDay, formatDay} from '#thai'
+import {buildPrivacyLetter, privacyDocumentView} from '../paper.ts'
 import {breachById, breaches} from './breach.store.ts'
 import {type BreachTable, breachPath, breachSubject} from './breach.ts'
 
@@ -54,7 +54,9 @@ export const supplementReason = 'แจ้งข้อมูลเพิ่ม�
 
 /** Reads the first notice's number and date from the archive, because a breach stores only its latest number. */
 async function firstNoticeReference(db: Reader, id: string): Promise<string | null> {
-  const notice = (await listDocumentEditions(db, 'breach-notice', id)).findLast(({reason}) => reason !== supplementReason)
+  const notice = (await listDocumentEditions(db, 'breach-notice', id)).findLast(
+    ({reason}) => reason !== supplementReason,
+  )
   if (!notice) return null
   const original = await findSignedOriginal(db, notice.id)
   const {model} = await loadDocumentEdition(db, 'breach-notice', id, notice.edition)

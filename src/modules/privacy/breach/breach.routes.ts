@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {shortIdCode, conflict, forbidden, notFound, readJson} from '#lib'
+import {conflict, forbidden, notFound, readJson, shortIdCode} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDestroyedRecord} from '#services/disposal'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
@@ -7,7 +7,7 @@ import {listFileViews} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
-import {bangkokDay, bangkokDateTime, formatInstant} from '#thai'
+import {bangkokDateTime, bangkokDay, formatInstant} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -25,26 +25,31 @@ import {problemAt} from '#web/fields'
 import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
-  validateNoticeCompletionDate,
-  validateBreachDetails,
-  validateBreachNotice,
   boundedDateField,
   breachDetailFields,
   breachNoticeFields,
   breachSupplementFields,
   dataSubjectNotificationFields,
+  validateBreachDetails,
+  validateBreachNotice,
+  validateNoticeCompletionDate,
 } from './breach.fields.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
-import {breachNoticeTemplate, breachPrintPages, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} from './breach.papers.ts'
+import {
+  breachNoticeTemplate,
+  breachPrintPages,
+  breachSupplementDraftTemplate,
+  dataSubjectNotificationTemplate,
+} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {
+  type BreachStepName,
   type BreachTable,
   breachesPath,
   breachPath,
+  breachSteps,
   breachSubject,
   noticeCompletedOn,
-  type BreachStepName,
-  breachSteps,
 } from './breach.ts'
 
 const breachRoute = breachPath(':id')
@@ -129,7 +134,10 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       knownTime: bangkokDateTime(knownAt).slice(11),
       kinds: readJson(kinds),
     }),
-    check: (input, row) => [...validateBreachDetails(input, row, moment()), ...validateNoticeCompletionDate(input.completedOn, row)],
+    check: (input, row) => [
+      ...validateBreachDetails(input, row, moment()),
+      ...validateNoticeCompletionDate(input.completedOn, row),
+    ],
     ...versioned(act.updateBreachDetails),
   })
   form('notice', {
@@ -194,7 +202,8 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     router.get(`${breachRoute}/papers/${name}`, async (ctx) => {
       const {id, destroyedOn, notifiedAt, toldOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
-      if (parseQueryParams(ctx).draft === 'supplement') return showIssuedDocument(ctx, deps, breachSupplementDraftTemplate, id)
+      if (parseQueryParams(ctx).draft === 'supplement')
+        return showIssuedDocument(ctx, deps, breachSupplementDraftTemplate, id)
       await showIssuedDocument(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
     })
 }

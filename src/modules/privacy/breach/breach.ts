@@ -3,7 +3,7 @@
 
 import {addMs, hourMs, type Json, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
-import {privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
+import {type PrivacyRecordColumns, privacyPath} from '../privacy.ts'
 
 export const breachKinds = ['confidentiality', 'integrity', 'availability'] as const
 export const breachRiskLevels = ['some', 'high', 'none'] as const
@@ -80,7 +80,11 @@ export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
 export function listPendingBreachNotices(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {
   if (row.risk === 'none') return []
   const notice =
-    row.notifiedAt === null ? (['notice'] as const) : listMissingNoticeParts(row).length > 0 ? (['supplement'] as const) : []
+    row.notifiedAt === null
+      ? (['notice'] as const)
+      : listMissingNoticeParts(row).length > 0
+        ? (['supplement'] as const)
+        : []
   return [...notice, ...(row.risk === 'high' && row.toldOn === null ? (['telling'] as const) : [])]
 }
 

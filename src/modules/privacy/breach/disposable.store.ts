@@ -24,7 +24,8 @@ const clearedFields = {
 
 const textColumns = ['title', ...(Object.keys(clearedFields) as (keyof typeof clearedFields)[])] as const
 
-const selectUndestroyedBreaches = (db: Reader, ability: Ability) => breaches.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedBreaches = (db: Reader, ability: Ability) =>
+  breaches.all(db, ability).where('destroyedOn', 'is', null)
 
 /**
  * Returns the last date on which anything was sent, recorded or attached for a breach. This date counts as the end,

@@ -1,7 +1,7 @@
 // Finds the rows about one person by inspecting the columns of the database's tables.
 
 import {type Expression, sql} from 'kysely'
-import {type Ability, anyTable, type Deps, type Reader, recordKinds, readSchemaLines} from '#core'
+import {type Ability, anyTable, type Deps, type Reader, readSchemaLines, recordKinds} from '#core'
 import {selectReadableIds} from '#services/history'
 import {type DataCopyPermission, findTableActivity} from '../activity/activity.tables.ts'
 
@@ -50,7 +50,12 @@ const selectDisclosableOrderLines = (db: Reader) =>
  * Builds the SQL condition that `column` refers to a record which both the official and the user collecting the copy
  * may read.
  */
-function buildReadableCondition(deps: Deps, column: string, {subjects, isHis}: Omit<DataCopyPermission, 'by'>, {his, bearer}: DataSubject) {
+function buildReadableCondition(
+  deps: Deps,
+  column: string,
+  {subjects, isHis}: Omit<DataCopyPermission, 'by'>,
+  {his, bearer}: DataSubject,
+) {
   const all = subjects.map((subject) => {
     const readable = (ability: Ability) => selectReadableIds(deps.db, ability, recordKinds(deps).get(subject))
     const own = isHis ? [] : [subject === 'OrderLine' ? selectDisclosableOrderLines(deps.db) : readable(his)]
@@ -67,7 +72,10 @@ function buildReadableCondition(deps: Deps, column: string, {subjects, isHis}: O
  * Returns the column that identifies a row's owner, with the person's IDs for that column. Returns null if the table
  * has no such column.
  */
-function findOwnerColumn({table, columns}: CopiedTable, {officialId, accountIds}: DataSubject): [string, string[]] | null {
+function findOwnerColumn(
+  {table, columns}: CopiedTable,
+  {officialId, accountIds}: DataSubject,
+): [string, string[]] | null {
   if (table === 'official') return ['id', [officialId]]
   if (columns.includes('officialId')) return ['officialId', [officialId]]
   return columns.includes('accountId') ? ['accountId', accountIds] : null
@@ -92,10 +100,14 @@ const byId = (row: PersonalDataRow) => [String(row.id), row] as const
  * Picks a parent row's appraisal round or fiscal year. Child rows of several forms or plans share one table, so each
  * needs its period as a label.
  */
-const pickPeriod = ({roundId, fiscalYear}: PersonalDataRow = {}): PersonalDataRow => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
+const pickPeriod = ({roundId, fiscalYear}: PersonalDataRow = {}): PersonalDataRow =>
+  roundId ? {roundId} : fiscalYear ? {fiscalYear} : {}
 
 /** Loads the person's own rows, and their child rows from tables that have no owner column. */
-export async function loadPersonalDataRows(deps: Deps, person: DataSubject): Promise<(CopiedTable & {rows: PersonalDataRow[]})[]> {
+export async function loadPersonalDataRows(
+  deps: Deps,
+  person: DataSubject,
+): Promise<(CopiedTable & {rows: PersonalDataRow[]})[]> {
   const tables = await listCopiedTables(deps.db)
   const found = new Map<CopiedTable, PersonalDataRow[]>()
   for (const it of tables) {

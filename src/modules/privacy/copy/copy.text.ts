@@ -33,11 +33,17 @@ const docketRevealingColumns = ['disciplinaryCaseOpenedOn', 'ground', 'whyDroppe
 const isDisclosed = (column: string): boolean =>
   column in referenceColumns ||
   ['nationalIdSealed', 'otherOffice'].includes(column) ||
-  !(technicalColumnPattern.test(column) || keyOrThirdPartyPattern.test(column) || docketRevealingColumns.includes(column))
+  !(
+    technicalColumnPattern.test(column) ||
+    keyOrThirdPartyPattern.test(column) ||
+    docketRevealingColumns.includes(column)
+  )
 
 const thaiMessages = once(() => readMessageAreas('th'))
 const labelAt = (key: string): unknown =>
-  key.split('.').reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], thaiMessages())
+  key
+    .split('.')
+    .reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], thaiMessages())
 const isMessage = (key: string) => typeof labelAt(key) === 'string'
 const hasCopyMessage = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
@@ -53,7 +59,9 @@ const findTableMessages = (deps: Deps, it: CopiedTable) => ({
 const labelSubjectByTable: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
 export function copiedTableLabel(deps: Deps, it: CopiedTable, lang: Lang): string {
-  const label = hasCopyMessage('table', it.table) ? `held.table.${it.table}` : recordKinds(deps).get(tableSubject(it))?.label
+  const label = hasCopyMessage('table', it.table)
+    ? `held.table.${it.table}`
+    : recordKinds(deps).get(tableSubject(it))?.label
   return translator(lang)(label ?? `processing.own.${it.code}.name`)
 }
 
@@ -71,7 +79,9 @@ export async function describeCopiedColumns(deps: Deps, code: string, lang: Lang
   const tables = (await listCopiedTables(deps.db)).filter((it) => it.code === code && hasCopyMessage('table', it.table))
   return tables.map((it) => ({
     label: copiedTableLabel(deps, it, lang),
-    value: it.columns.flatMap((column) => (isDisclosed(column) ? copiedColumnLabel(deps, it, column, lang) : [])).join(', '),
+    value: it.columns
+      .flatMap((column) => (isDisclosed(column) ? copiedColumnLabel(deps, it, column, lang) : []))
+      .join(', '),
   }))
 }
 
@@ -109,7 +119,13 @@ const hundredthsColumnPattern = /^(score|weight|percent|.+Score|.+Weight)$/
 const booleanColumnPattern =
   /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived|.+Noon|hasCertificate|retires)$/
 
-function formatColumnValue(deps: Deps, it: CopiedTable, row: PersonalDataRow, column: string, names: RecordNames): string | null {
+function formatColumnValue(
+  deps: Deps,
+  it: CopiedTable,
+  row: PersonalDataRow,
+  column: string,
+  names: RecordNames,
+): string | null {
   const value = row[column]
   const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
@@ -146,7 +162,11 @@ function parseIfJsonArray(value: unknown): unknown {
  * Formats the columns that only their own module can describe. Returns the names of these columns, and the label and
  * value pairs.
  */
-async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: PersonalDataRow): Promise<[string[], string[][]]> {
+async function valuesByModule(
+  {db, modules}: Deps,
+  {table}: CopiedTable,
+  row: PersonalDataRow,
+): Promise<[string[], string[][]]> {
   if (table === 'mandate' && row.matters) {
     const t = translator('th')
     const kinds = await loadApprovalKinds(modules)
@@ -160,7 +180,12 @@ async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Pe
 }
 
 /** Labels and values of one row. */
-export async function describePersonalDataRow(deps: Deps, it: CopiedTable, row: PersonalDataRow, names: RecordNames): Promise<string[][]> {
+export async function describePersonalDataRow(
+  deps: Deps,
+  it: CopiedTable,
+  row: PersonalDataRow,
+  names: RecordNames,
+): Promise<string[][]> {
   const first = Object.keys(labelAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
   const [done, moduleFacts] = await valuesByModule(deps, it, row)

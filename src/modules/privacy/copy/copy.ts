@@ -3,18 +3,25 @@
 
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
-import {type Caller, type Deps, anonymousActor, translator} from '#core'
-import {emptyLayout, parseSheet, buildOfficeWordFile} from '#services/documents'
-import {streamFileContent, readFileName, formatFileSize} from '#services/files'
+import {anonymousActor, type Caller, type Deps, translator} from '#core'
+import {buildOfficeWordFile, emptyLayout, parseSheet} from '#services/documents'
+import {formatFileSize, readFileName, streamFileContent} from '#services/files'
 import type {LivePageBlock} from '#services/live-pages'
 import {dataCopyExclusionReasons} from '../activity/activity.tables.ts'
 import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
-import {listDataSubjectAccountIds, listPersonalDataFiles, type DataSubject, type PersonalDataRow, loadPersonalDataRows} from './copy.store.ts'
-import {describePersonalDataRow, loadReferencedRecordNames, copiedTableLabel} from './copy.text.ts'
+import {
+  type DataSubject,
+  listDataSubjectAccountIds,
+  listPersonalDataFiles,
+  loadPersonalDataRows,
+  type PersonalDataRow,
+} from './copy.store.ts'
+import {copiedTableLabel, describePersonalDataRow, loadReferencedRecordNames} from './copy.text.ts'
 
 type CopyRequest = {officialId: string; applicant: string; unitId: string; back: string}
 
-const byDay = (one: PersonalDataRow, other: PersonalDataRow) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
+const byDay = (one: PersonalDataRow, other: PersonalDataRow) =>
+  String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
 /**
  * Loads the official's accounts and permissions for the copy. Roles are ignored, because the data that a role gives
@@ -26,7 +33,11 @@ async function loadDataSubject(deps: Deps, {actor, ability}: Caller, officialId:
   return {officialId, accountIds: await listDataSubjectAccountIds(deps.db, officialId), his, bearer}
 }
 
-export async function buildPersonalDataCopy(deps: Deps, caller: Caller, {officialId, applicant, unitId, back}: CopyRequest) {
+export async function buildPersonalDataCopy(
+  deps: Deps,
+  caller: Caller,
+  {officialId, applicant, unitId, back}: CopyRequest,
+) {
   const t = translator('th')
   const person = await loadDataSubject(deps, caller, officialId)
   const tables = await loadPersonalDataRows(deps, person)
@@ -45,7 +56,10 @@ export async function buildPersonalDataCopy(deps: Deps, caller: Caller, {officia
         : {head: [t('held.nth'), t('privacy.said')], rows: inLines}
     blocks.push({heading: copiedTableLabel(deps, it, 'th'), table})
   }
-  const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, formatFileSize(size)])}
+  const listed = {
+    head: [t('held.file'), t('held.size')],
+    rows: files.map(({name, size}) => [name, formatFileSize(size)]),
+  }
   blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
   blocks.push({heading: t('held.without'), text: t('held.never')})
   blocks.push(...dataCopyExclusionReasons.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
@@ -61,7 +75,10 @@ export async function buildPersonalDataCopy(deps: Deps, caller: Caller, {officia
 /**
  * Streams a ZIP archive of the Word document and the attachments. Attachments are read into memory one chunk at a time.
  */
-export async function zipPersonalDataCopy(deps: Deps, {model, files}: Awaited<ReturnType<typeof buildPersonalDataCopy>>): Promise<Readable> {
+export async function zipPersonalDataCopy(
+  deps: Deps,
+  {model, files}: Awaited<ReturnType<typeof buildPersonalDataCopy>>,
+): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
   const sheet = parseSheet(deps.render(privacyDocumentView, {...model, ...emptyLayout}, 'th'))

@@ -7,7 +7,8 @@ import {type Disposable, wipeServiceData} from '#services/disposal'
 import {dataRequests} from './request.store.ts'
 import {requestSubject} from './request.ts'
 
-const selectUndestroyedRequests = (db: Reader, ability: Ability) => dataRequests.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedRequests = (db: Reader, ability: Ability) =>
+  dataRequests.all(db, ability).where('destroyedOn', 'is', null)
 
 export const disposableRequests: Disposable = {
   subject: requestSubject,

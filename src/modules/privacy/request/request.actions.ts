@@ -10,9 +10,8 @@ import {field, type Input} from '#web'
 import {optionalNumberText, problemAt} from '#web/fields'
 import {answerDeadline, requireOwnProvinceId} from '../law.ts'
 import {answerTemplate} from './request.paper.ts'
-import {lockOfficial, dataRequests, listOpenDataRequests} from './request.store.ts'
+import {dataRequests, listOpenDataRequests, lockOfficial} from './request.store.ts'
 import {isCopyAvailable, type RequestTable, requestKinds, requestSubject} from './request.ts'
-
 
 export const validateDateNotInFuture = (name: string, day: Day | undefined, today: Day) =>
   day && day > today ? [problemAt(name, 'privacy.ahead')] : []
@@ -57,7 +56,11 @@ const calculateDueDate = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: str
   (await answerDeadline(deps, db))(receivedOn, kind)
 
 const insertDataRequest = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
-  dataRequests.add(tx, null, {...input, dueOn: await calculateDueDate(tx, deps, input.receivedOn, input.kind), state: 'waiting'})
+  dataRequests.add(tx, null, {
+    ...input,
+    dueOn: await calculateDueDate(tx, deps, input.receivedOn, input.kind),
+    state: 'waiting',
+  })
 
 /**
  * Submits an official's request about their own data.
@@ -73,7 +76,8 @@ export async function submitOwnDataRequest(
   if (officialId === null) throw forbidden()
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const ownRequests = (await listOpenDataRequests(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
-  if (ownRequests.some((row) => row.kind === kind && row.state === 'waiting')) throw conflict('dataRequest.problem.waiting')
+  if (ownRequests.some((row) => row.kind === kind && row.state === 'waiting'))
+    throw conflict('dataRequest.problem.waiting')
   const params = {kind, channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
   return insertDataRequest(tx, deps, {...params, unitId: await requireOwnProvinceId(tx.db)})
 }
@@ -82,7 +86,11 @@ export async function submitOwnDataRequest(
  * Finds the official who sent a request by letter. The ID is null if the sender is a member of the public, or if a
  * field has already failed validation.
  */
-export async function findApplicantOfficial(db: Reader, unitId: string, {from, applicant, postNumber}: Partial<Letter>) {
+export async function findApplicantOfficial(
+  db: Reader,
+  unitId: string,
+  {from, applicant, postNumber}: Partial<Letter>,
+) {
   if (from !== 'official' || applicant === undefined || postNumber === undefined)
     return {officialId: null, problems: []}
   const called = (await findOfficialsByName(db, unitId, [applicant])).get(applicant) ?? []

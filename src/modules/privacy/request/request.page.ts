@@ -2,11 +2,11 @@ import {type Action, type Caller, can, canSome, type Deps, translator} from '#co
 import {shortIdCode} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {callout, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, callout, pageHead, withQuery} from '#web'
 import {answerDeadline, requireOwnProvinceId} from '../law.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {canWithdrawDataRequest} from './request.actions.ts'
-import {listPendingFileCorrections, dataRequests, listOpenDataRequests} from './request.store.ts'
+import {dataRequests, listOpenDataRequests, listPendingFileCorrections} from './request.store.ts'
 import {
   copyAvailableUntil,
   isCopyAvailable,
@@ -38,12 +38,14 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   const {db} = deps
   const t = translator(lang)
   const dueOf = await answerDeadline(deps, db)
-  return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(({askedByName: name, askedAt, state}) => {
-    const receivedOn = bangkokDay(askedAt)
-    const dueOn = dueOf(receivedOn)
-    const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
-    return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
-  })
+  return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(
+    ({askedByName: name, askedAt, state}) => {
+      const receivedOn = bangkokDay(askedAt)
+      const dueOn = dueOf(receivedOn)
+      const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
+      return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
+    },
+  )
 }
 
 export const requestCard: PrivacyCardBuilder = async (deps, caller, lang) => {
@@ -129,7 +131,9 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
         ? [link('zip', `${path}/copy/zip`, true), link('copy', `${path}/copy`)]
         : []),
       ...(row.answeredOn ? [link('letter', `${path}/letter`)] : []),
-      ...(canWithdrawDataRequest(ability, row) ? [link(waits ? 'withdrawal' : 'answerWithdrawal', `${path}/withdrawal`)] : []),
+      ...(canWithdrawDataRequest(ability, row)
+        ? [link(waits ? 'withdrawal' : 'answerWithdrawal', `${path}/withdrawal`)]
+        : []),
     ],
     cards: [
       card('dataRequest.one', {

@@ -1,10 +1,10 @@
 import {can, canSome, type Deps, type Translate, transact} from '#core'
-import {shortIdCode, conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
 import {duplicateNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions, wrongScansField} from '#services/from-paper'
-import {parseBeforeCursor, loadTimeline} from '#services/history'
+import {loadTimeline, parseBeforeCursor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -25,22 +25,22 @@ import {requireOwnProvinceId} from '../law.ts'
 import {privacyDocumentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {
-  dataRequestAnswerFields,
   answerDataRequest,
-  submitOwnDataRequest,
-  checkAnswer,
-  dataRequestLetterFields,
   canWithdrawDataRequest,
-  validateDateNotInFuture,
-  recordCopyDownload,
+  checkAnswer,
+  dataRequestAnswerFields,
+  dataRequestLetterFields,
   findApplicantOfficial,
   receiptCorrection,
+  recordCopyDownload,
   recordDataRequest,
   requestWithdrawal,
+  submitOwnDataRequest,
+  validateDateNotInFuture,
 } from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
-import {requestById, dataRequests} from './request.store.ts'
+import {dataRequests, requestById} from './request.store.ts'
 import {type RequestTable, requestPath, requestSubject, requestsPath, stopProcessingKinds} from './request.ts'
 
 const requestRoute = requestPath(':id')
@@ -166,7 +166,9 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     if (!answeredOn) throw notFound()
     await showIssuedDocument(ctx, deps, answerTemplate, id)
   })
-  router.get(`${requestRoute}/copy`, async (ctx) => showDocument(ctx, deps, privacyDocumentView, (await recordAndBuildCopy(ctx, deps)).model))
+  router.get(`${requestRoute}/copy`, async (ctx) =>
+    showDocument(ctx, deps, privacyDocumentView, (await recordAndBuildCopy(ctx, deps)).model),
+  )
   router.get(`${requestRoute}/copy/zip`, async (ctx) => {
     const copy = await recordAndBuildCopy(ctx, deps)
     ctx.body = await zipPersonalDataCopy(deps, copy)

@@ -1,16 +1,16 @@
 import {sql} from 'kysely'
 import {
   type Ability,
+  buildNameLookup,
   cachedQuery,
+  createRowPrecheck,
   entity,
   lockRow,
-  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
   translator,
   visible,
-  createRowPrecheck,
 } from '#core'
 import {requestPath, requestSubject} from './request.ts'
 
@@ -30,7 +30,10 @@ export const dataRequests = entity('dataRequest', {
   subject: requestSubject,
   event: 'privacy.dataRequest',
   seenBy: 'know',
-  name: buildNameLookup('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
+  name: buildNameLookup(
+    'dataRequest',
+    ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`,
+  ),
   // These fields stay out of the audit trail, because the trail is permanent and the applicant's data is eventually
   // destroyed.
   unlogged: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {officialPath} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
+import {type PrivacyRecordColumns, privacyPath} from '../privacy.ts'
 
 /**
  * The request types that ask the office to stop processing data. The Act's deadline for access requests does not apply
@@ -64,7 +64,8 @@ const copyDays = 30
 export const copyAvailableUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 
-export const isCopyAvailable = (request: RequestTable, today: Day): boolean => today <= (copyAvailableUntil(request) ?? '')
+export const isCopyAvailable = (request: RequestTable, today: Day): boolean =>
+  today <= (copyAvailableUntil(request) ?? '')
 
 export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {
   if (state !== 'waiting')

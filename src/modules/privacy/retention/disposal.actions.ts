@@ -1,26 +1,33 @@
 // Actions on a disposal list, which one person creates and another approves, before its records are destroyed one by
 // one.
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
-import {conflict, pluckIds, invalidField} from '#lib'
+import {conflict, invalidField, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {resolveProposalDate, submitForApproval, type ApprovalRouting, withdrawRequest} from '#services/approvals'
+import {type ApprovalRouting, resolveProposalDate, submitForApproval, withdrawRequest} from '#services/approvals'
 import type {Disposable, EndedRecord} from '#services/disposal'
-import {listActiveLegalHolds, type JobRunner, scheduleJob} from '#services/jobs'
+import {type JobRunner, listActiveLegalHolds, scheduleJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {disposals, disposalLines, listDisposalLines, findIdsAwaitingDisposal, nextDisposalNumber, readRetentionYears} from './retention.store.ts'
 import {
+  disposalLines,
+  disposals,
+  findIdsAwaitingDisposal,
+  listDisposalLines,
+  nextDisposalNumber,
+  readRetentionYears,
+} from './retention.store.ts'
+import {
+  type DisposalLineTable,
   type DisposalTable,
   destroyJob,
   directToGovernorKinds,
-  loadDisposable,
   disposalMatter,
   disposalPath,
   disposalSubject,
-  isUnderLegalHold,
   isDisposalActive,
   isDisposalProposable,
-  type DisposalLineTable,
+  isUnderLegalHold,
+  loadDisposable,
   maxDisposalLines,
   retentionCutoffDate,
 } from './retention.ts'
@@ -51,8 +58,19 @@ type QueryContext = {db: Reader; ability: Ability; today: Day}
  * Lists the records whose retention period has expired. The period of their dependent records, counted from the same
  * date, must have expired too. `id` limits the search to one record.
  */
-async function listExpiredRecords({db, ability, today}: QueryContext, kind: string, disposable: Disposable, id?: string) {
-  const ended = await disposable.ended(db, ability, retentionCutoffDate(today, await readRetentionYears(db, kind)), id, today)
+async function listExpiredRecords(
+  {db, ability, today}: QueryContext,
+  kind: string,
+  disposable: Disposable,
+  id?: string,
+) {
+  const ended = await disposable.ended(
+    db,
+    ability,
+    retentionCutoffDate(today, await readRetentionYears(db, kind)),
+    id,
+    today,
+  )
   if (!disposable.takes) return ended
   const until = retentionCutoffDate(today, await readRetentionYears(db, disposable.takes.kind))
   const later = ended.filter(({endedOn}) => endedOn > until).map((each) => each.id)
@@ -133,7 +151,12 @@ const requestApproval = (
  * Submits a draft or returned disposal list for approval.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function proposeDisposalList(tx: Tx, deps: Deps, id: string, input: Omit<ApprovalRouting, 'route'> & {version: number}) {
+export async function proposeDisposalList(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: Omit<ApprovalRouting, 'route'> & {version: number},
+) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
   if (!isDisposalProposable(list)) throw conflict('disposal.problem.proposed')
@@ -166,7 +189,13 @@ export async function orderDestruction(tx: Tx, id: string, {archives, version}: 
   })
 }
 
-async function decideLineOutcome(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, row: DisposalLineTable) {
+async function decideLineOutcome(
+  tx: Tx,
+  deps: Deps,
+  {kind}: DisposalTable,
+  disposable: Disposable,
+  row: DisposalLineTable,
+) {
   const [now] = await listExpiredRecords(tx, kind, disposable, row.recordId)
   if (now?.endedOn !== row.endedOn || now.reference !== row.reference) return 'changed'
   return (await findIdsUnderLegalHold(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'

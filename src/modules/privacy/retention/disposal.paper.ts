@@ -3,17 +3,24 @@
 
 import {translator} from '#core'
 import {conflict} from '#lib'
-import {type ApprovalKind, documentCell, type DocumentBlock, numericCell, headingBlock, dutyReliefStake} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type DocumentBlock,
+  documentCell,
+  dutyReliefStake,
+  headingBlock,
+  numericCell,
+} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {
+  type DisposalLineTable,
   type DisposalTable,
   disposalPath,
   disposalSubject,
-  isDisposalProposable,
-  type DisposalLineTable,
   formatDisposalNumber,
+  isDisposalProposable,
   minimumPeriodText,
   retainedUntil,
 } from './retention.ts'
@@ -21,7 +28,8 @@ import {
 const thai = translator('th')
 const formatShortDate = (day: Day) => formatDay(day, 'th', 'short')
 
-export const disposalListTitle = (list: DisposalTable): string => thai('disposal.title', {number: formatDisposalNumber(list)})
+export const disposalListTitle = (list: DisposalTable): string =>
+  thai('disposal.title', {number: formatDisposalNumber(list)})
 
 /**
  * Builds the table of records on a disposal list. If `fateOf` is passed, a last column shows the outcome for each
@@ -33,10 +41,15 @@ export const buildDisposalListTable = (
   fateOf?: (row: DisposalLineTable) => string,
 ): DocumentBlock => ({
   kind: 'table',
-  head: [numericCell('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(documentCell)],
+  head: [
+    numericCell('ลำดับที่'),
+    ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(documentCell),
+  ],
   rows: rows.map((row, at) => [
     numericCell(String(at + 1)),
-    ...[row.reference, formatShortDate(row.endedOn), formatShortDate(retainedUntil(row.endedOn, list.years))].map(documentCell),
+    ...[row.reference, formatShortDate(row.endedOn), formatShortDate(retainedUntil(row.endedOn, list.years))].map(
+      documentCell,
+    ),
     ...(fateOf ? [documentCell(fateOf(row))] : []),
   ]),
 })

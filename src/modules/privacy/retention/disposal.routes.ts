@@ -3,8 +3,8 @@ import {conflict, notFound, once} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {
   decisionPath,
-  listRecordDecisions,
   findVisibleDecision,
+  listRecordDecisions,
   loadOfficeNames,
   proposedOnField,
   requestDocumentName,
@@ -20,24 +20,24 @@ import * as act from './disposal.actions.ts'
 import {buildDisposalListTable, disposalListTitle} from './disposal.paper.ts'
 import {disposals, listDisposalLines} from './retention.store.ts'
 import {
-  retentionCrumbs,
+  type DisposalLineTable,
   type DisposalTable,
-  loadDisposable,
+  disposalBadge,
   disposalMatter,
   disposalPath,
   disposalSubject,
   disposalsPath,
+  formatDisposalNumber,
   isDisposalActive,
   isDisposalProposable,
-  type DisposalLineTable,
-  disposalBadge,
-  formatDisposalNumber,
-  minimumPeriodText,
+  loadDisposable,
   maxDisposalLines,
+  minimumPeriodText,
   newDisposalPath,
   periodSubject,
-  retentionPageHead,
   retainedUntil,
+  retentionCrumbs,
+  retentionPageHead,
   retentionPath,
 } from './retention.ts'
 
@@ -56,7 +56,10 @@ function listingRoutes(router: Routes, deps: Deps): void {
   form('new', {
     path: newDisposalPath(':kind'),
     fields: {
-      records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, requiredTickedIds()),
+      records: field.custom(
+        {kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'},
+        requiredTickedIds(),
+      ),
       proposedOn: proposedOnField,
       note,
       asDraft: field.checkbox({label: 'disposal.new.asDraft', help: 'disposal.new.asDraftHelp', optional: true}),
@@ -93,12 +96,21 @@ async function loadDisposalKind(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const kind = String(ctx.params.kind)
   if (!can(ability, 'edit', disposalSubject, {kind, unitId: await findRootUnitId(deps.db)})) throw notFound()
-  return {kind, expired: once(() => act.listDisposalCandidates(deps, {db: deps.db, ability, today: deps.clock.today()}, kind))}
+  return {
+    kind,
+    expired: once(() => act.listDisposalCandidates(deps, {db: deps.db, ability, today: deps.clock.today()}, kind)),
+  }
 }
 
 function noExpiredRecordsPage(kind: string, years: number, t: Translate) {
   const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
-  return listPage({...pageHead(listingTitle(kind, t), ...retentionCrumbs('retention', t)), empty}, 'disposal.one', [], [], t)
+  return listPage(
+    {...pageHead(listingTitle(kind, t), ...retentionCrumbs('retention', t)), empty},
+    'disposal.one',
+    [],
+    [],
+    t,
+  )
 }
 
 const disposalRoute = disposalPath(':id')
@@ -112,7 +124,10 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     messages: 'disposal',
     keyOf: (name) => `disposal.${name}`,
     load: loadById(deps, disposals, 'edit'),
-    above: (list, t) => [...retentionCrumbs('disposal', t), {label: formatDisposalNumber(list), href: disposalPath(list.id)}],
+    above: (list, t) => [
+      ...retentionCrumbs('disposal', t),
+      {label: formatDisposalNumber(list), href: disposalPath(list.id)},
+    ],
   })
   const step = {
     version: (list: DisposalTable) => list.version,
@@ -192,7 +207,9 @@ const disposalList = (deps: Deps) =>
  */
 async function loadLineOutcomes(deps: Deps, list: DisposalTable, t: Translate) {
   const lines = await listDisposalLines(deps.db, list.id)
-  const waiting = isDisposalActive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []
+  const waiting = isDisposalActive(list)
+    ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId)
+    : []
   const held = await act.findIdsUnderLegalHold(deps, deps.db, list.kind, waiting)
   const fateOf = ({fate, recordId}: DisposalLineTable) =>
     held.has(recordId) ? 'held' : fate === 'listed' && !isDisposalActive(list) ? 'stays' : fate

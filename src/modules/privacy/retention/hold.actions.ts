@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {lockRetention} from './disposal.actions.ts'
 import {legalHolds} from './retention.store.ts'
-import {loadDisposable, holdSubject, listDisposableKinds, temporaryDataSettings} from './retention.ts'
+import {holdSubject, listDisposableKinds, loadDisposable, temporaryDataSettings} from './retention.ts'
 
 export const legalHoldScopes = ['record', 'person', 'kind'] as const
 export type LegalHoldScope = (typeof legalHoldScopes)[number]
@@ -48,7 +48,12 @@ export type NewHold = {reason: string; person?: string; kind?: string; reference
 export async function placeHold(tx: Tx, deps: Deps, scope: LegalHoldScope, input: NewHold): Promise<string> {
   const unitId = await lockRetention(tx, deps)
   const add = (record?: {reference: string; recordId: string}) =>
-    legalHolds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input, ...record}, 'placed')
+    legalHolds.add(
+      tx,
+      'place',
+      {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input, ...record},
+      'placed',
+    )
   if (scope === 'person') return add()
   const {kind = '', reference = ''} = input
   if (!(await listHoldableKinds(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()

@@ -8,18 +8,26 @@ import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {
-  listHoldableKinds,
   canPlaceHoldOnPerson,
-  type NewHold,
-  placeHold,
   findRecordIdByReference,
-  releaseHold,
   type LegalHoldScope,
   legalHoldScopes,
+  listHoldableKinds,
+  type NewHold,
+  placeHold,
+  releaseHold,
 } from './hold.actions.ts'
 import {requireRetentionAccess} from './period.routes.ts'
 import {legalHolds} from './retention.store.ts'
-import {retentionCrumbs, holdName, holdPath, holdSubject, holdsPath, retentionPageHead, stripNameTitles} from './retention.ts'
+import {
+  holdName,
+  holdPath,
+  holdSubject,
+  holdsPath,
+  retentionCrumbs,
+  retentionPageHead,
+  stripNameTitles,
+} from './retention.ts'
 
 const newPath = (scope: LegalHoldScope) => `${holdsPath}/new/${scope}`
 
@@ -57,7 +65,11 @@ export function holdRoutes(router: Routes, deps: Deps): void {
 }
 
 function newHoldRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup(router, deps, {messages: 'hold', keyOf: () => 'hold', above: (_, t) => retentionCrumbs('hold', t)})
+  const form = formGroup(router, deps, {
+    messages: 'hold',
+    keyOf: () => 'hold',
+    above: (_, t) => retentionCrumbs('hold', t),
+  })
   const kindAmong = (kinds: string[]) => ({kind: field.radios(kinds, 'retention.kind')})
   const reason = field.textarea(2000, {help: true, rows: 3})
   const placing = (scope: LegalHoldScope) => ({
@@ -110,7 +122,13 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
       menu.push({label: t(`hold.new.${scope}`), href: newPath(scope), icon: 'lock'})
   const [first, ...others] = menu
   const empty = {why: t('hold.none'), todo: null, action: null}
-  const place = {...retentionPageHead('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
+  const place = {
+    ...retentionPageHead('hold', t),
+    add: first?.href ?? null,
+    addLabel: first?.label ?? '',
+    menu: others,
+    empty,
+  }
   return listPage(
     place,
     'hold.what',

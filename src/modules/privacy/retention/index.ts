@@ -2,7 +2,7 @@
 import {can, canSome, type Module} from '#core'
 import {type ReadTasks, whoCan} from '#services/tasks'
 import {destroyListedRecords} from './disposal.actions.ts'
-import {listApprovedDisposals, disposals, legalHolds, retentionPeriods} from './retention.store.ts'
+import {disposals, legalHolds, listApprovedDisposals, retentionPeriods} from './retention.store.ts'
 import {
   destroyJob,
   disposalMatter,

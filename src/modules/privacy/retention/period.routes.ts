@@ -6,18 +6,18 @@ import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web
 import {lockRetention} from './disposal.actions.ts'
 import {legalHolds, listOfficeRetentionPeriods, retentionPeriods} from './retention.store.ts'
 import {
-  retentionCrumbs,
   disposalSubject,
-  retentionKinds,
-  retentionLaw,
-  minimumPeriodText,
   maxRetentionYears,
+  minimumPeriodText,
   newDisposalPath,
-  temporaryDataSettings,
   periodPath,
   periodSubject,
+  retentionCrumbs,
+  retentionKinds,
+  retentionLaw,
   retentionPageHead,
   retentionPath,
+  temporaryDataSettings,
 } from './retention.ts'
 
 /**

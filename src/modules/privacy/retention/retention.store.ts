@@ -1,9 +1,9 @@
 import {
   type Abilities,
   type Ability,
+  buildNameLookup,
   cachedQuery,
   entity,
-  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
@@ -13,16 +13,16 @@ import {
 } from '#core'
 import {isRequestFor} from '#services/approvals'
 import {
+  activeDisposalStates,
   directToGovernorKinds,
   disposalPath,
   disposalSubject,
+  formatDisposalNumber,
   holdName,
   holdPath,
   holdSubject,
-  retentionKinds,
-  formatDisposalNumber,
-  activeDisposalStates,
   periodSubject,
+  retentionKinds,
   retentionPath,
 } from './retention.ts'
 

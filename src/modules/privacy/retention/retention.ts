@@ -3,11 +3,11 @@
 import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
-import type {DisposableContent, Disposable} from '#services/disposal'
+import type {Disposable, DisposableContent} from '#services/disposal'
 import type {LegalHoldTable} from '#services/jobs'
-import {addDays, addYears, nameWithoutTitle, type Day, searchText, splitTitle} from '#thai'
+import {addDays, addYears, type Day, nameWithoutTitle, searchText, splitTitle} from '#thai'
 import {pageHead} from '#web'
-import {privacyCrumb, privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
+import {type PrivacyRecordColumns, privacyCrumb, privacyPath} from '../privacy.ts'
 
 declare module '#core' {
   interface Database {
@@ -103,7 +103,8 @@ export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] 
  */
 export function loadDisposable({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
   const read =
-    listDisposableKinds({modules}).includes(kind) && modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
+    listDisposableKinds({modules}).includes(kind) &&
+    modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
   if (!read) throw notFound()
   return read()
 }
@@ -142,7 +143,8 @@ export const isUnderLegalHold = ({ids, words}: DisposableContent, holds: readonl
       (person !== null && words.some((text) => text !== null && mayMentionPerson(text, person))),
   )
 
-export const formatDisposalNumber = ({number, year}: Pick<DisposalTable, 'number' | 'year'>): string => `${number}/${year}`
+export const formatDisposalNumber = ({number, year}: Pick<DisposalTable, 'number' | 'year'>): string =>
+  `${number}/${year}`
 
 export const holdName = ({scope, kind, reference, person}: LegalHoldTable, t: Translate): string =>
   person ?? t(`hold.name.${scope}`, {kind: t(`retention.kind.${kind}`), reference: reference ?? ''})

@@ -3,10 +3,10 @@
 import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {daysBetween} from '#thai'
-import {startTrafficWriter, flushTrafficLog} from './recorder.ts'
+import {flushTrafficLog, startTrafficWriter} from './recorder.ts'
 import {purgeExpiredTraffic} from './traffic.actions.ts'
-import {trafficLogs, findTrafficLog, findLogCompleteSince} from './traffic.store.ts'
-import {wallClockDate, trafficLogSubject, trafficPath} from './traffic.ts'
+import {findLogCompleteSince, findTrafficLog, trafficLogs} from './traffic.store.ts'
+import {trafficLogSubject, trafficPath, wallClockDate} from './traffic.ts'
 
 const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
 

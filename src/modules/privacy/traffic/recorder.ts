@@ -3,7 +3,7 @@
 
 import type {Deps} from '#core'
 import {Refusal, refusalHttpStatus} from '#lib'
-import {type Middleware, listPortals} from '#web'
+import {listPortals, type Middleware} from '#web'
 import {insertTrafficEntries} from './traffic.store.ts'
 import {isPathLogged, loggedPagePattern, type TrafficEntry} from './traffic.ts'
 
@@ -39,7 +39,8 @@ export function trafficLogMiddleware(deps: Deps): Middleware {
       const page = loggedPagePattern(path, ctx.routerPath)
       // Anonymous page views are not logged, because the visitor may be about to file a complaint.
       const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
-      if (!onlyLooks && lines.length < maxBufferedEntries) lines.push({at, accountId, actor, address, method, page, status})
+      if (!onlyLooks && lines.length < maxBufferedEntries)
+        lines.push({at, accountId, actor, address, method, page, status})
     }
   }
 }

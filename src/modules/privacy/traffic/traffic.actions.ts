@@ -1,14 +1,21 @@
 import {type Caller, type Deps, hasChangedFields, transact, yieldToEventLoop} from '#core'
 import {conflict} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {listActiveLegalHolds, type JobRunner} from '#services/jobs'
+import {type JobRunner, listActiveLegalHolds} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokInstant} from '#thai'
 import {lockRetention} from '../retention/disposal.actions.ts'
 import {mayMentionPerson} from '../retention/retention.ts'
 import {flushTrafficLog} from './recorder.ts'
-import {deleteTrafficEntries, findFirstTrafficDate, trafficLogs, findTrafficLog, trafficBetween, findLogCompleteSince} from './traffic.store.ts'
-import {wallClockDate, type TrafficLogTable} from './traffic.ts'
+import {
+  deleteTrafficEntries,
+  findFirstTrafficDate,
+  findLogCompleteSince,
+  findTrafficLog,
+  trafficBetween,
+  trafficLogs,
+} from './traffic.store.ts'
+import {type TrafficLogTable, wallClockDate} from './traffic.ts'
 
 /**
  * Returns the record to which the traffic log's audit trail events belong, and creates the record if necessary.
@@ -49,7 +56,8 @@ export const purgeExpiredTraffic: JobRunner = async (deps, {caller, signal}) => 
     forgotten += await transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)
       const holds = await listActiveLegalHolds(tx.db, 'traffic-log')
-      const isFree = (actor: string | null) => !holds.some(({person}) => person && actor && mayMentionPerson(actor, person))
+      const isFree = (actor: string | null) =>
+        !holds.some(({person}) => person && actor && mayMentionPerson(actor, person))
       const ids = isHeld(holds) ? [] : some.filter(({actor}) => isFree(actor)).map((entry) => entry.id)
       if (ids.length > 0) await deleteTrafficEntries(tx.db, ids)
       return ids.length

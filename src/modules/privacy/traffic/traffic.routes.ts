@@ -1,13 +1,13 @@
 import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
-import {type Sheet, exportSheetFile} from '#services/lists'
+import {exportSheetFile, type Sheet} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {addDays, bangkokDay, bangkokInstant, bangkokDateTime, formatDay} from '#thai'
+import {addDays, bangkokDateTime, bangkokDay, bangkokInstant, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {ensureTrafficLog} from './traffic.actions.ts'
 import {countTrafficEntries, trafficBetween} from './traffic.store.ts'
-import {wallClockDate, trafficLogSubject, trafficPath} from './traffic.ts'
+import {trafficLogSubject, trafficPath, wallClockDate} from './traffic.ts'
 
 const maxRows = 200_000
 

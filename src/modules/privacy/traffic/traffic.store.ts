@@ -1,7 +1,7 @@
 import {entity, hasRole, overwriteMany, type Reader, retryOnLockConflict, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, bangkokInstant, type Day} from '#thai'
-import {trafficLogSubject, type TrafficEntry} from './traffic.ts'
+import {type TrafficEntry, trafficLogSubject} from './traffic.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -89,7 +89,11 @@ export const deleteTrafficEntries = (db: Writer, ids: string[]) =>
  * Returns the date since which the log has no gaps. This is later than `log.wholeFrom` if entries that the nightly job
  * retained have since disappeared.
  */
-export async function findLogCompleteSince(db: Reader, log: {wholeFrom: Day; oldestOn: Day | null}, today: Day): Promise<Day> {
+export async function findLogCompleteSince(
+  db: Reader,
+  log: {wholeFrom: Day; oldestOn: Day | null},
+  today: Day,
+): Promise<Day> {
   const first = (await findFirstTrafficDate(db, log.wholeFrom)) ?? today
   return log.oldestOn !== null && first > log.oldestOn ? first : log.wholeFrom
 }

@@ -56,7 +56,8 @@ const firstPathSegment = (path: string) => path.split('/', 2)[1]?.toLowerCase() 
  * Whether requests to a path are logged.
  * @param portals the first path segments of the public complaint pages
  */
-export const isPathLogged = (path: string, portals: string[]): boolean => ![...unloggedAreas, ...portals].includes(firstPathSegment(path))
+export const isPathLogged = (path: string, portals: string[]): boolean =>
+  ![...unloggedAreas, ...portals].includes(firstPathSegment(path))
 
 /**
  * Returns the value to log as a request's page.

@@ -1,6 +1,13 @@
 // Builds the report of an assessment for the governor and the Comptroller General's Department. Like all official
 // documents, the report is in Thai.
-import {documentCell, type DocumentBlock, type DocumentBody, numericCell, headingBlock, linesToBlocks} from '#services/approvals'
+import {
+  type DocumentBlock,
+  type DocumentBody,
+  documentCell,
+  headingBlock,
+  linesToBlocks,
+  numericCell,
+} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
@@ -9,7 +16,12 @@ import type {EarlierImprovement, ImprovementActionTable} from '../improvement/ta
 import type {StandardsEdition} from '../standard/standard.ts'
 import {assessmentMatter, isBeingAmended, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
-import {calculateAssessmentResult, highestScaleScore, listEditionPractices, averageScoresByStandard} from './practice-score.ts'
+import {
+  averageScoresByStandard,
+  calculateAssessmentResult,
+  highestScaleScore,
+  listEditionPractices,
+} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
@@ -27,7 +39,9 @@ export type AssessmentReportData = {
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
 export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
-  isSelfAssessment(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}`
+  isSelfAssessment(row)
+    ? 'หน่วยตรวจสอบภายในประเมินตนเอง'
+    : `ประเมินโดย${findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}`
 
 export const assessmentTitle = (row: QualityAssessmentTable): string =>
   `รายงานผลการประเมินคุณภาพงานตรวจสอบภายใน${isSelfAssessment(row) ? '' : 'จากภายนอกองค์กร'} ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear}`
@@ -122,18 +136,28 @@ export function assessmentBody(reported: AssessmentReportData, frozen?: Document
           planHeading,
           actions.filter(({sameAsId}) => sameAsId === null),
         ),
-        ...(isOldLayout ? buildPlanBlocks(earlierHeading, reported.earlier) : listEarlierRecommendations(reported.earlier)),
+        ...(isOldLayout
+          ? buildPlanBlocks(earlierHeading, reported.earlier)
+          : listEarlierRecommendations(reported.earlier)),
       ],
     },
     optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
   })
 }
 
-const scoreTable = (by: StandardsEdition, scores: readonly PracticeScoreTable[], isOldLayout: boolean): DocumentBlock[] => [
+const scoreTable = (
+  by: StandardsEdition,
+  scores: readonly PracticeScoreTable[],
+  isOldLayout: boolean,
+): DocumentBlock[] => [
   headingBlock(scoreHeading),
   {
     kind: 'table',
-    head: [documentCell('รหัส'), documentCell('มาตรฐาน'), numericCell(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestScaleScore(by.scale)})`)],
+    head: [
+      documentCell('รหัส'),
+      documentCell('มาตรฐาน'),
+      numericCell(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestScaleScore(by.scale)})`),
+    ],
     rows: standardRows(by, scores),
   },
 ]
@@ -159,7 +183,8 @@ function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
  */
 function buildAssessorRows({row, scores, team}: AssessmentReportData) {
   const label = 'ผู้ประเมิน'
-  if (isSelfAssessment(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
+  if (isSelfAssessment(row))
+    return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
   if (isFromReceivedReport(row)) return splitTrimmedLines(row.assessorNames).map((value) => ({label, value}))
   if (team.length === 0) return [{label, value: findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}]
   return team
@@ -189,7 +214,13 @@ const standardRows = ({standards}: StandardsEdition, scores: readonly PracticeSc
   return standards.flatMap(({code, th}) => {
     const standardAverage = averages.get(code)
     if (!standardAverage) return []
-    return [[documentCell(code), documentCell(th), numericCell(standardAverage.average === null ? 'ไม่เกี่ยวข้อง' : standardAverage.average.toFixed(1))]]
+    return [
+      [
+        documentCell(code),
+        documentCell(th),
+        numericCell(standardAverage.average === null ? 'ไม่เกี่ยวข้อง' : standardAverage.average.toFixed(1)),
+      ],
+    ]
   })
 }
 

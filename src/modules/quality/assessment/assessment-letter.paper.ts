@@ -2,7 +2,13 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {findOfficeHolderName, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {
+  buildMemorandumModel,
+  findOfficeHolderName,
+  formatOfficePosition,
+  loadLetterhead,
+  loadOfficeNames,
+} from '#services/approvals'
 import {type DocumentTemplate, readDocumentBody, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
@@ -50,7 +56,14 @@ export const assessmentLetter: DocumentTemplate = {
       optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()
-    const sheet = buildMemorandumModel({...content, document, day, to: department, from: names.office, letter: row.sentLetter})
+    const sheet = buildMemorandumModel({
+      ...content,
+      document,
+      day,
+      to: department,
+      from: names.office,
+      letter: row.sentLetter,
+    })
     const signerName = await findOfficeHolderName(deps, db, 'governor', row.unitId, day)
     const model = {
       ...sheet,

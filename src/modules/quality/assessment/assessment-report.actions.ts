@@ -2,7 +2,14 @@ import {isDeepStrictEqual} from 'node:util'
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {applyOfficeWording} from '#modules/audit'
-import {parseDecisionContent, listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawReturnedRequest} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  listRecordDecisions,
+  parseDecisionContent,
+  submitForApproval,
+  withdrawReturnedRequest,
+} from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import type {AssessmentSendingInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
@@ -31,7 +38,11 @@ export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: A
  * Applies the outcome of the report's approval request. A noted report makes the assessment `reported`. A returned or
  * recalled report makes it `concluded` again, so that it can be reopened.
  */
-export async function applyAssessmentDecision(tx: Tx, id: string, {state, on, decisionId}: ApprovalResult): Promise<void> {
+export async function applyAssessmentDecision(
+  tx: Tx,
+  id: string,
+  {state, on, decisionId}: ApprovalResult,
+): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   // An amended report needs a new cover letter, so the earlier letter's number and date are cleared.
   const noted = isBeingAmended(row) ? {sentOn: null, sentLetter: null} : {reportedOn: on}
@@ -85,8 +96,18 @@ export const amendmentWithdrawal = assessments.withdrawal({
     const noted = (await listRecordDecisions(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
     const reported = await readAssessmentReportData(tx.db, row)
-    const document = await applyOfficeWording(tx.db, assessmentBody(reported, parseDecisionContent(noted)), row.id, noted.id)
-    if (!isDeepStrictEqual(extractComparableResults(document, row), extractComparableResults(parseDecisionContent(noted), row)))
+    const document = await applyOfficeWording(
+      tx.db,
+      assessmentBody(reported, parseDecisionContent(noted)),
+      row.id,
+      noted.id,
+    )
+    if (
+      !isDeepStrictEqual(
+        extractComparableResults(document, row),
+        extractComparableResults(parseDecisionContent(noted), row),
+      )
+    )
       throw conflict('assessment.problem.differsFromNoted')
     await withdrawReturnedRequest(tx, assessmentSubject, row.id)
     const restored = {state: 'reported', document: noted.content, decisionId: noted.id} as const

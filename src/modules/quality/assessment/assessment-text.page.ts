@@ -16,7 +16,10 @@ export const assessmentName = (
   lang: Lang,
   t: Translate,
 ): string =>
-  t(isSelfAssessment(row) ? 'assessment.name' : 'assessment.nameBy', {kind: assessmentKindLabel(row, lang, t), year: row.fiscalYear})
+  t(isSelfAssessment(row) ? 'assessment.name' : 'assessment.nameBy', {
+    kind: assessmentKindLabel(row, lang, t),
+    year: row.fiscalYear,
+  })
 
 const tones = {
   preparing: 'info',

@@ -5,10 +5,10 @@ import {withdrawReturnedRequest} from '#services/approvals'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {fiscalYearOf, type Lang} from '#thai'
 import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
-import {deleteCycleSteps, cycleSteps} from '../cycle/cycle.store.ts'
+import {cycleSteps, deleteCycleSteps} from '../cycle/cycle.store.ts'
 import {buildPreparationSteps} from '../cycle/cycle.ts'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
-import {findLastPlanDate, isImprovementPlanned, isImprovementActive} from '../improvement/improvement.ts'
+import {findLastPlanDate, isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
 import {
   removeRecommendations,
   saveListedRecommendations,
@@ -17,28 +17,28 @@ import {
 import {readEditionInUse} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {
-  type ConclusionDates,
   type AssessmentConclusionInput,
+  type ConclusionDates,
   type DiscardAssessmentInput,
   type NewExternalAssessment,
   validateConclusionDates,
 } from './assessment.fields.ts'
 import {assessments, latestSelfAssessment} from './assessment.store.ts'
 import {
+  acceptsOverallVerdict,
   assessmentSubject,
   assessmentsPath,
+  canAmendAssessment,
+  canReopenAssessment,
+  hasUnitBeenHeard,
   isBeforeReport,
   isBeingAmended,
   isCompleted,
   isFromReceivedReport,
-  hasUnitBeenHeard,
-  isPastPaperAssessment,
   isOpenForScoring,
+  isPastPaperAssessment,
   isSelfAssessment,
-  canAmendAssessment,
-  canReopenAssessment,
   selfAssessmentKind,
-  acceptsOverallVerdict,
 } from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {deleteScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
@@ -147,7 +147,8 @@ export async function startAssessment(tx: Tx, id: string, startsOn = tx.today): 
   const row = await assessments.lockForUpdate(tx, id, 'edit', null)
   if (row.state !== 'preparing') throw conflict('assessment.problem.state')
   const started = {edition: await readStartingEdition(tx, row.unitId, startsOn), startsOn, state: 'scoring' as const}
-  const own = row.form === 'validated-self-assessment' ? await loadSelfAssessmentScores(tx, row, started.edition) : undefined
+  const own =
+    row.form === 'validated-self-assessment' ? await loadSelfAssessmentScores(tx, row, started.edition) : undefined
   await addPractices(tx, {...row, ...started}, own)
   await assessments.change(tx, row, started, 'started')
 }
@@ -167,7 +168,8 @@ async function loadSelfAssessmentScores(tx: Tx, {unitId}: QualityAssessmentTable
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   const next = await readEditionInUse(tx.db, row.unitId, tx.today)
-  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
+  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition)
+    throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   const there = new Set(listEditionPractices(next).map(({practice}) => practice.code))
   const gone = rows.filter(({practice}) => !there.has(practice))
@@ -227,7 +229,8 @@ export async function concludeAssessment(
 
 function requireCompleteScores(row: QualityAssessmentTable, rows: readonly PracticeScoreTable[]): void {
   const {scale} = requireStandardsEdition(row.edition)
-  if (rows.some((each) => findMissingPracticePart(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
+  if (rows.some((each) => findMissingPracticePart(each, scale, row.onPaper === 0)))
+    throw conflict('assessment.problem.incomplete')
   if (!calculateAssessmentResult(rows, scale)) throw conflict('assessment.problem.nothingCounts')
 }
 
@@ -291,6 +294,7 @@ export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
 export async function amendAssessment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', version)
   if (!canAmendAssessment(row)) throw conflict('assessment.problem.state')
-  const state = !isFromReceivedReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
+  const state =
+    !isFromReceivedReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
   await assessments.change(tx, row, {state, document: null}, 'revised', {reason})
 }

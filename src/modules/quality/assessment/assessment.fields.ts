@@ -12,11 +12,18 @@ import {isLowScore, listAllowedScores} from './practice-score.ts'
 export const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear', blank: null}, wholeNumber(2550, 2650))
 
 const formOptions = (t: Translate) =>
-  externalAssessmentForms.map((value) => ({value, label: t(`assessment.form.${value}`), help: t(`assessment.formHelp.${value}`)}))
+  externalAssessmentForms.map((value) => ({
+    value,
+    label: t(`assessment.form.${value}`),
+    help: t(`assessment.formHelp.${value}`),
+  }))
 
 export const externalAssessmentFields = {
   kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalAssessmentKinds.map(({kind}) => kind))),
-  form: field.custom({kind: 'radios', label: 'assessment.form.title', options: formOptions}, choice(externalAssessmentForms)),
+  form: field.custom(
+    {kind: 'radios', label: 'assessment.form.title', options: formOptions},
+    choice(externalAssessmentForms),
+  ),
   year: yearField,
   dueOn: field.date({label: 'assessment.dueOn', help: 'assessment.dueOnHelp'}),
 }

@@ -2,39 +2,39 @@ import {type Action, can} from '#core'
 import type {ApprovalRef} from '#modules/audit'
 import {decisionStateBadge} from '#services/approvals'
 import type {FileView} from '#services/files'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
 import {cycleStepRows} from '../cycle/cycle.page.ts'
 import {findCycleStepTask} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
-import {isImprovementPlanned, isImprovementActive} from '../improvement/improvement.ts'
+import {isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from '../improvement/tables.ts'
 import {notesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {
+  acceptsReceivedReport,
   assessmentPath,
   assessmentsPath,
+  canAmendAssessment,
   canHavePendingSteps,
+  canReopenAssessment,
+  hasUnitBeenHeard,
   isAssessorsTurn,
   isBeforeReport,
   isBeingAmended,
   isCompleted,
   isFromReceivedReport,
-  hasUnitBeenHeard,
   isOpenForScoring,
   isSelfAssessment,
-  canAmendAssessment,
-  canReopenAssessment,
   mayWithdrawReport,
   receivedReportPath,
-  acceptsReceivedReport,
 } from './assessment.ts'
-import {assessmentListCrumbs, assessmentBadge, assessmentName} from './assessment-text.page.ts'
-import {incompletePracticesCallout, practiceGroups, draftRemarksCallout} from './practice-rows.page.ts'
+import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
+import {draftRemarksCallout, incompletePracticesCallout, practiceGroups} from './practice-rows.page.ts'
 import {calculateAssessmentResult, findMissingDraftPart} from './practice-score.ts'
 import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -43,7 +43,10 @@ import {statedVerdict} from './verdict.ts'
 /**
  * Builds the getting-started links for an external assessor. The audit unit's staff see the preparation steps instead.
  */
-function buildAssessorGuide({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
+function buildAssessorGuide(
+  {row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null},
+  {t}: PageReader,
+) {
   if (steps !== null || isSelfAssessment(row) || !isAssessorsTurn(row.state)) return []
   const link = (key: string, href: string) => ({
     label: t(`assessment.guide.${key}`),
@@ -116,7 +119,10 @@ export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
     addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
     actions: actions && improvementRows(actions, reader, read.followUps),
     earlier: improvementRows(earlier, reader),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
+    papers: papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionStateBadge(approvalRequest.state, t),
+    })),
     panels,
     ...historyModel(history),
   }
@@ -262,7 +268,9 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
     ...(row.verdictByName && isCompleted(row) ? [fact(t('assessment.field.verdictByName'), row.verdictByName)] : []),
     ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
     ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
-    ...(row.state === 'preparing' || isFromReceivedReport(row) ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
+    ...(row.state === 'preparing' || isFromReceivedReport(row)
+      ? []
+      : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
     fact(t('assessment.fact.completedOn'), day(row.completedOn)),
     ...(scores.length > 0
       ? [

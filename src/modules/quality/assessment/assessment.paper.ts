@@ -1,7 +1,13 @@
 // The memorandum and approval request that submit an assessment's report to the governor.
 
 import {type Reader, translator} from '#core'
-import {auditUnitNames, applyOfficeWording, defineAuditMemorandum, deputyApprovalRoute, governorApprovalRoute} from '#modules/audit'
+import {
+  applyOfficeWording,
+  auditUnitNames,
+  defineAuditMemorandum,
+  deputyApprovalRoute,
+  governorApprovalRoute,
+} from '#modules/audit'
 import {type ApprovalKind, type ApprovalRequest, diffDocumentLines, listRecordDecisions} from '#services/approvals'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'

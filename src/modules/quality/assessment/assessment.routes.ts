@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {pluckIds, notFound, orNotFound} from '#lib'
+import {notFound, orNotFound, pluckIds} from '#lib'
 import {listApprovalRefs, listOwnAuditUnits} from '#modules/audit'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
@@ -8,12 +8,12 @@ import {fiscalYearOf, formatDay} from '#thai'
 import {
   type Ctx,
   formGroup,
+  getPageReader,
   idParam,
-  type PageReader,
   loadRecordPanels,
+  type PageReader,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
 } from '#web'
@@ -22,10 +22,10 @@ import {stepsOfAssessment} from '../cycle/cycle.store.ts'
 import type {AssessmentCycle} from '../cycle/cycle.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
 import {
+  clearDepartedOwners,
   listAssessmentImprovements,
   readEarlierImprovements,
   readFollowUps,
-  clearDepartedOwners,
 } from '../improvement/improvement.store.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {readEditionInUse} from '../standard/edition-choice.store.ts'
@@ -34,10 +34,22 @@ import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actio
 import {externalAssessmentFields, startsOnField, yearField} from './assessment.fields.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, listUnitAssessments, visibleAssessments} from './assessment.store.ts'
-import {assessmentPath, assessmentsPath, externalAssessmentsPath, isCompleted, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
+import {
+  assessmentPath,
+  assessmentsPath,
+  externalAssessmentsPath,
+  isCompleted,
+  isFromReceivedReport,
+  isSelfAssessment,
+} from './assessment.ts'
 import {loadAuditUnit} from './assessment-forms.ts'
-import {assessmentListCrumbs, assessmentBadge, assessmentName} from './assessment-text.page.ts'
-import {type AssessmentComparisonFilter, pickAssessmentsToCompare, comparisonPage, assessmentComparisonFilters} from './comparison.page.ts'
+import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
+import {
+  type AssessmentComparisonFilter,
+  assessmentComparisonFilters,
+  comparisonPage,
+  pickAssessmentsToCompare,
+} from './comparison.page.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult} from './practice-score.ts'
@@ -60,7 +72,8 @@ type AssessmentsPageData = {
 function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
   const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
   const percentOf = (row: QualityAssessmentTable) =>
-    calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ?? null
+    calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ??
+    null
   return {
     title: t('assessment.many'),
     ...qualityTabs('assessments', ability, t),
@@ -169,7 +182,12 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     async values(unit) {
       const {dueOn} = await loadAssessmentCycle(deps, unit.id)
       const ahead = dueOn !== null && dueOn > deps.clock.today() ? dueOn : null
-      return {kind: externalAssessmentKinds[0]?.kind, form: 'full', year: ahead ? fiscalYearOf(ahead) : thisYear(), dueOn: ahead}
+      return {
+        kind: externalAssessmentKinds[0]?.kind,
+        form: 'full',
+        year: ahead ? fiscalYearOf(ahead) : thisYear(),
+        dueOn: ahead,
+      }
     },
     run: (tx, unit, input) => prepareExternalAssessment(tx, unit.id, input),
     redirect: assessmentPath,

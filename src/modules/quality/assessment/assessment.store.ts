@@ -1,9 +1,9 @@
 import {
   type Ability,
-  type RecordBatch,
   cachedQuery,
   entity,
   type Reader,
+  type RecordBatch,
   readBatch,
   rowById,
   type SqlCondition,
@@ -103,7 +103,10 @@ const awaitingHeadQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly
     .select(['id', 'state', 'kind', 'fiscalYear'])
     .where('unitId', 'in', unitIds)
     .where((is) =>
-      is.or([is.and({kind: selfAssessmentKind, state: 'scoring'}).and('id', 'not in', unscored), is('state', '=', 'concluded')]),
+      is.or([
+        is.and({kind: selfAssessmentKind, state: 'scoring'}).and('id', 'not in', unscored),
+        is('state', '=', 'concluded'),
+      ]),
     )
     .orderBy('state', 'desc')
 })

@@ -26,7 +26,8 @@ export const isAssessorsTurn = (state: AssessmentState): boolean =>
  * Whether the audit unit has had its chance to answer the draft, which the conclusion requires. Always true for a
  * self-assessment, and for an assessment on paper, where the unit answers outside Mukda.
  */
-export const hasUnitBeenHeard = (row: Row): boolean => isSelfAssessment(row) || row.onPaper === 1 || row.state === 'finalising'
+export const hasUnitBeenHeard = (row: Row): boolean =>
+  isSelfAssessment(row) || row.onPaper === 1 || row.state === 'finalising'
 
 /**
  * Whether the report has not yet been submitted to the governor, so that the assessment may still be discarded or
@@ -38,15 +39,20 @@ export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !=
  * Whether the assessment was made on paper in a past fiscal year. The governor may then have seen its report on paper
  * too.
  */
-export const isPastPaperAssessment = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
-  onPaper === 1 && fiscalYear < fiscalYearOf(today)
+export const isPastPaperAssessment = (
+  {onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>,
+  today: Day,
+) => onPaper === 1 && fiscalYear < fiscalYearOf(today)
 
 /**
  * Whether an overall verdict may be entered without scores. For a past assessment, often only the result is available.
  * Once any practice is scored, all scores are required.
  */
-export const acceptsOverallVerdict = (row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], today: Day): boolean =>
-  isPastPaperAssessment(row, today) && scores.every(({score}) => score === null)
+export const acceptsOverallVerdict = (
+  row: QualityAssessmentTable,
+  scores: readonly PracticeScoreTable[],
+  today: Day,
+): boolean => isPastPaperAssessment(row, today) && scores.every(({score}) => score === null)
 
 /**
  * Whether a concluded assessment, or an assessment reported on paper, can be reopened for correction. A report that the
@@ -59,7 +65,8 @@ export const canReopenAssessment = (row: QualityAssessmentTable): boolean =>
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
   reportedOn !== null && state !== 'reported'
 
-export const canAmendAssessment = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !isReportedOnPaper(row)
+export const canAmendAssessment = (row: QualityAssessmentTable): boolean =>
+  row.state === 'reported' && !isReportedOnPaper(row)
 
 export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
 

@@ -3,10 +3,15 @@
 import {isDeepStrictEqual} from 'node:util'
 import {sumCounts} from '#lib'
 import {type PageReader, pageHead} from '#web'
-import {type StandardsEdition, requireStandardsEdition} from '../standard/standard.ts'
+import {requireStandardsEdition, type StandardsEdition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment.ts'
 import {assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
-import {calculateAssessmentResult, highestScaleScore, type StandardAverage, averageScoresByStandard} from './practice-score.ts'
+import {
+  averageScoresByStandard,
+  calculateAssessmentResult,
+  highestScaleScore,
+  type StandardAverage,
+} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
@@ -29,7 +34,12 @@ export const pickAssessmentsToCompare = (rows: readonly QualityAssessmentTable[]
  * different editions, the corresponding standards from the crosswalk are averaged. Returns null when nothing was
  * scored.
  */
-function findComparableAverage(standings: Map<string, StandardAverage>, code: string, by: StandardsEdition, theirs: StandardsEdition): number | null {
+function findComparableAverage(
+  standings: Map<string, StandardAverage>,
+  code: string,
+  by: StandardsEdition,
+  theirs: StandardsEdition,
+): number | null {
   if (theirs.edition === by.edition) return standings.get(code)?.average ?? null
   const gapCodes =
     by.comparedWith === theirs.edition ? (by.standards.find((each) => each.code === code)?.crosswalk ?? []) : []

@@ -34,4 +34,5 @@ export const externalAssessmentKinds: readonly ExternalAssessmentKind[] = table.
 /** How many months before an external assessment is due the unit and the governor are warned. */
 export const assessmentWarningMonths: number = table.warnMonths
 
-export const findExternalAssessmentKind = (kind: string): ExternalAssessmentKind | undefined => externalAssessmentKinds.find((each) => each.kind === kind)
+export const findExternalAssessmentKind = (kind: string): ExternalAssessmentKind | undefined =>
+  externalAssessmentKinds.find((each) => each.kind === kind)

@@ -6,7 +6,15 @@ import type {Lang} from '#thai'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {assessmentPath, hasUnitBeenHeard, isOpenForScoring, isSelfAssessment} from './assessment.ts'
 import {shortScoreBadge} from './assessment-text.page.ts'
-import {highestScaleScore, isLowScore, type MissingPracticePart, findMissingDraftPart, findMissingPracticePart, listEditionPractices, averageScoresByStandard} from './practice-score.ts'
+import {
+  averageScoresByStandard,
+  findMissingDraftPart,
+  findMissingPracticePart,
+  highestScaleScore,
+  isLowScore,
+  listEditionPractices,
+  type MissingPracticePart,
+} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const practicePath = (id: string, code: string): string => `${assessmentPath(id)}/practices/${code}`
@@ -61,7 +69,8 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
       return lack ? [{practice: practice.code, lack}] : []
     })
   const forDraft = hasUnitBeenHeard(row) ? [] : lacking((score) => findMissingDraftPart(score, by.scale))
-  const lacks = forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
+  const lacks =
+    forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
   const textOf = (lack: MissingPracticePart, code: string) =>
     t(`assessment.lack.${lack === 'remedy' && !isSelfAssessment(row) ? 'gap' : lack}`, {code})

@@ -4,7 +4,7 @@ import {requireStandardsEdition} from '../standard/standard.ts'
 import type {PracticeScoreInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpenForScoring} from './assessment.ts'
-import {saveDraftScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
+import {practiceScores, saveDraftScores, scoresOfAssessments} from './practice-score.store.ts'
 import {findMissingDraftPart, listEditionPractices, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 

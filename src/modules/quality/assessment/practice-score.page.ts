@@ -4,13 +4,13 @@ import {callout, type PageReader, type Panel, pageHead, rowField, type ShownForm
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {percentText} from '../readiness/readiness.page.ts'
-import {standardReadinessPercent, type Readiness} from '../readiness/readiness.ts'
-import {type EvidencePanelData, buildEvidencePanel} from '../readiness/shown-evidence.page.ts'
+import {type Readiness, standardReadinessPercent} from '../readiness/readiness.ts'
+import {buildEvidencePanel, type EvidencePanelData} from '../readiness/shown-evidence.page.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {assessmentPath, isOpenForScoring, isSelfAssessment} from './assessment.ts'
 import {assessmentListCrumbs, assessmentName, scoreBadge, shortScoreBadge} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
-import {type StandardPractice, listEditionPractices, scoreFingerprint} from './practice-score.ts'
+import {listEditionPractices, type StandardPractice, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const texts = ['reason', 'evidence', 'gap', 'remedy'] as const
@@ -45,7 +45,10 @@ function neighbours(row: QualityAssessmentTable, by: StandardsEdition, code: str
 }
 
 /** Builds the page `/audit/quality/assessments/:id/practices/:practice`. */
-export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticePageData, reader: PageReader) {
+export function practicePage(
+  {row, by, of, score, before, earlier, shown, panels}: PracticePageData,
+  reader: PageReader,
+) {
   const {ability, lang, t} = reader
   const {standard, practice} = of
   const path = practicePath(row.id, practice.code)

@@ -1,16 +1,26 @@
 import type {Translate} from '#core'
 import {can, type Deps} from '#core'
-import {conflict, pluckIds, notFound} from '#lib'
+import {conflict, notFound, pluckIds} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, field, formGroup, loadRecordPanels, type Routes, getPageReader, rowField, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageReader,
+  loadRecordPanels,
+  type Routes,
+  rowField,
+  show,
+  translatorFor,
+} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readEarlierImprovements} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
-import {listAddedEvidence, buildEvidencePanel} from '../readiness/shown-evidence.page.ts'
+import {buildEvidencePanel, listAddedEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Standard} from '../standard/standard.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
-import {validateGapAndRemedy, practiceFields, practiceScoreSchema, scoreRows} from './assessment.fields.ts'
+import {practiceFields, practiceScoreSchema, scoreRows, validateGapAndRemedy} from './assessment.fields.ts'
 import {requireVisibleAssessment} from './assessment.routes.ts'
 import {listUnitAssessments} from './assessment.store.ts'
 import {assessmentPath, assessmentsPath, isCompleted, isOpenForScoring} from './assessment.ts'
@@ -18,8 +28,8 @@ import {assessmentCrumbs, loadAssessment} from './assessment-forms.ts'
 import {scoreOptions} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
 import {answerPractice, requirePractice, savePracticeScore, savePracticeScores} from './practice-score.actions.ts'
-import {type PracticePageData, practicePartLabelKey, practicePage, scoreTablePage} from './practice-score.page.ts'
-import {suggestPreviousReasons, scoresOfAssessments} from './practice-score.store.ts'
+import {type PracticePageData, practicePage, practicePartLabelKey, scoreTablePage} from './practice-score.page.ts'
+import {scoresOfAssessments, suggestPreviousReasons} from './practice-score.store.ts'
 import {findMissingDraftPart, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -52,7 +62,12 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const row = await loadAssessment(deps, 'score')(ctx)
       const scores = await scoresOfAssessments(deps.db, [row.id])
-      return {row, by: requireStandardsEdition(row.edition), scores, offers: await suggestPreviousReasons(deps.db, row, scores)}
+      return {
+        row,
+        by: requireStandardsEdition(row.edition),
+        scores,
+        offers: await suggestPreviousReasons(deps.db, row, scores),
+      }
     },
     requireOpen: ({row}) => requireScoring(row),
     fields: {rows: scoreRows([])},
@@ -180,7 +195,9 @@ const canReadUnitProgramme = (ctx: Ctx, {unitId}: QualityAssessmentTable): boole
  * independently.
  */
 const assessmentsBefore = async (ctx: Ctx, deps: Deps, row: QualityAssessmentTable) =>
-  canReadUnitProgramme(ctx, row) ? (await listUnitAssessments(deps.db, row.unitId)).filter((each) => isBefore(each, row)) : []
+  canReadUnitProgramme(ctx, row)
+    ? (await listUnitAssessments(deps.db, row.unitId)).filter((each) => isBefore(each, row))
+    : []
 
 async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticePageData> {
   const {db} = deps
@@ -207,7 +224,10 @@ async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticePageData> {
 
 async function readStandardEvidence(deps: Deps, row: QualityAssessmentTable, standard: Standard, t: Translate) {
   const past = await readReadiness(deps, {unitId: row.unitId, days: evidenceDates(row, deps.clock.today()), years: 1})
-  return {past, files: await listFileViewsByRecord(deps, evidenceSubject, pluckIds(listAddedEvidence(standard, past)), t)}
+  return {
+    past,
+    files: await listFileViewsByRecord(deps, evidenceSubject, pluckIds(listAddedEvidence(standard, past)), t),
+  }
 }
 
 const maxEarlierAssessments = 5
@@ -216,7 +236,9 @@ const maxEarlierAssessments = 5
  * Returns the dates for which evidence is loaded: the completion date and today, so that evidence withdrawn in between
  * is still shown.
  */
-const evidenceDates = ({completedOn}: QualityAssessmentTable, today: Day): Day[] => [...new Set([completedOn ?? today, today])]
+const evidenceDates = ({completedOn}: QualityAssessmentTable, today: Day): Day[] => [
+  ...new Set([completedOn ?? today, today]),
+]
 
 const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): boolean =>
   each.completedOn !== null && each.id !== row.id && each.edition === row.edition && each.fiscalYear <= row.fiscalYear

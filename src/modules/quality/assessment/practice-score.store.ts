@@ -1,5 +1,5 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {listUnitAssessments, assessmentEventOptions} from './assessment.store.ts'
+import {assessmentEventOptions, listUnitAssessments} from './assessment.store.ts'
 import {isSelfAssessment} from './assessment.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -25,7 +25,11 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
  * Suggests the previous self-assessment's reasons for the practices that have no reason yet. The reasons are not
  * copied, so that an unconfirmed reason is never printed or counted.
  */
-export async function suggestPreviousReasons(db: Reader, row: QualityAssessmentTable, own: readonly PracticeScoreTable[]) {
+export async function suggestPreviousReasons(
+  db: Reader,
+  row: QualityAssessmentTable,
+  own: readonly PracticeScoreTable[],
+) {
   const offers = new Map<string, {year: number; reason: string}>()
   const previous = (isSelfAssessment(row) ? await listUnitAssessments(db, row.unitId) : []).find(
     (each) => isSelfAssessment(each) && each.edition === row.edition && each.fiscalYear < row.fiscalYear,

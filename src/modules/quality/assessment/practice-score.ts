@@ -2,7 +2,13 @@
 
 import {createHash} from 'node:crypto'
 import {sumCounts} from '#lib'
-import {calculateScorePercent, type StandardsEdition, type Practice, type ScoringScale, type Standard} from '../standard/standard.ts'
+import {
+  calculateScorePercent,
+  type Practice,
+  type ScoringScale,
+  type Standard,
+  type StandardsEdition,
+} from '../standard/standard.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
 export const notApplicable = 'na'
@@ -23,7 +29,11 @@ export const isLowScore = (score: string | null, scale: ScoringScale): boolean =
 export type MissingPracticePart = 'score' | 'reason' | 'remedy'
 
 /** What a practice lacks before the assessment can be concluded. `reasons`: whether every score needs a reason. */
-export function findMissingPracticePart(row: PracticeScoreTable, scale: ScoringScale, reasons: boolean): MissingPracticePart | null {
+export function findMissingPracticePart(
+  row: PracticeScoreTable,
+  scale: ScoringScale,
+  reasons: boolean,
+): MissingPracticePart | null {
   if (row.score === null) return 'score'
   if (reasons && row.reason === null) return 'reason'
   return isLowScore(row.score, scale) && (row.gap === null || row.remedy === null) ? 'remedy' : null
@@ -33,7 +43,8 @@ export function findMissingPracticePart(row: PracticeScoreTable, scale: ScoringS
  * Returns what a practice lacks before the draft can go to the audit unit: a score, or the gap and remedy of a low
  * score.
  */
-export const findMissingDraftPart = (row: PracticeScoreTable, scale: ScoringScale): MissingPracticePart | null => findMissingPracticePart(row, scale, false)
+export const findMissingDraftPart = (row: PracticeScoreTable, scale: ScoringScale): MissingPracticePart | null =>
+  findMissingPracticePart(row, scale, false)
 
 export type StandardPractice = {standard: Standard; practice: Practice}
 
@@ -67,7 +78,11 @@ export function averageScoresByStandard(rows: readonly PracticeScoreTable[]): Ma
  * Returns a fingerprint of the values shown in a row of the score table. If the submitted values have the same
  * fingerprint, the user did not change the row.
  */
-export const scoreFingerprint = ({score, reason, version}: Pick<PracticeScoreTable, 'score' | 'reason' | 'version'>): string =>
+export const scoreFingerprint = ({
+  score,
+  reason,
+  version,
+}: Pick<PracticeScoreTable, 'score' | 'reason' | 'version'>): string =>
   `${version}.${createHash('sha256')
     .update(`${score ?? ''} ${reason ?? ''}`)
     .digest('hex')

@@ -1,6 +1,12 @@
 // The letter that sent a report to the Department before the report was amended.
 import type {Reader} from '#core'
-import {loadDocumentEdition, listDocumentEditions, loadLastEditionModel, findSignedOriginal, readArchivedLetter} from '#services/documents'
+import {
+  findSignedOriginal,
+  listDocumentEditions,
+  loadDocumentEdition,
+  loadLastEditionModel,
+  readArchivedLetter,
+} from '#services/documents'
 import {formatDay} from '#thai'
 import {assessmentPath} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
@@ -30,10 +36,15 @@ export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable
  * Returns the letter's reference line (อ้างถึง), which cites the previous letter. Once a letter has been sent, its
  * reference line no longer changes, even if it is empty.
  */
-export async function readPreviousLetterReference(db: Reader, row: QualityAssessmentTable, office: string): Promise<string | null> {
+export async function readPreviousLetterReference(
+  db: Reader,
+  row: QualityAssessmentTable,
+  office: string,
+): Promise<string | null> {
   const previous = await findPreviousLetter(db, row)
   if (!previous) return null
-  if (!previous.isLatest) return (await loadLastEditionModel<{refers?: string | null}>(db, assessmentLetterKind, row.id))?.refers ?? null
+  if (!previous.isLatest)
+    return (await loadLastEditionModel<{refers?: string | null}>(db, assessmentLetterKind, row.id))?.refers ?? null
   const number = previous.number ? ` ที่ ${previous.number}` : ''
   return `หนังสือ${office}${number} ลงวันที่ ${formatDay(previous.day, 'th', 'long')}`
 }

@@ -3,13 +3,20 @@ import type {Reader} from '#core'
 import {assessorsById} from '../assessor/assessor.store.ts'
 import {listAssessmentSelections} from '../assessor/selection.store.ts'
 import {isAssessmentAuthor} from '../assessor/selection.ts'
-import {listAssessmentImprovements, readEarlierImprovements, clearDepartedOwners} from '../improvement/improvement.store.ts'
+import {
+  clearDepartedOwners,
+  listAssessmentImprovements,
+  readEarlierImprovements,
+} from '../improvement/improvement.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {AssessmentReportData} from './assessment-document.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export const readAssessmentReportData = async (db: Reader, row: QualityAssessmentTable): Promise<AssessmentReportData> => ({
+export const readAssessmentReportData = async (
+  db: Reader,
+  row: QualityAssessmentTable,
+): Promise<AssessmentReportData> => ({
   row,
   by: requireStandardsEdition(row.edition),
   scores: await scoresOfAssessments(db, [row.id]),
@@ -22,7 +29,10 @@ export const readAssessmentReportData = async (db: Reader, row: QualityAssessmen
   team: await readAssessmentAuthors(db, row),
 })
 
-export async function readAssessmentAuthors(db: Reader, {id, completedOn}: QualityAssessmentTable): Promise<AssessmentReportData['team']> {
+export async function readAssessmentAuthors(
+  db: Reader,
+  {id, completedOn}: QualityAssessmentTable,
+): Promise<AssessmentReportData['team']> {
   const selections = (await listAssessmentSelections(db, [id])).filter((part) => isAssessmentAuthor(part, completedOn))
   const chosen = await assessorsById(
     db,

@@ -27,8 +27,8 @@ import {externalAssessmentKinds} from './external-kind.ts'
 import {readAssessmentAuthors} from './read-report.ts'
 import {
   addReceivedReport,
-  receivedReportWithdrawal,
   assertAcceptsReceivedReport,
+  receivedReportWithdrawal,
   saveReceivedReport,
   validateReceivedReport,
 } from './received-report.actions.ts'

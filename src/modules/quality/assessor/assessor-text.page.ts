@@ -3,9 +3,15 @@
 import {can, type Translate} from '#core'
 import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
-import {assessorPath, assessorSubject, assessorsPath, parseAssessorQualifications, type SelectionState} from './assessor.ts'
+import {
+  assessorPath,
+  assessorSubject,
+  assessorsPath,
+  parseAssessorQualifications,
+  type SelectionState,
+} from './assessor.ts'
+import type {AssessorConflict} from './conflict-of-interest.ts'
 import type {AssessorTable} from './tables.ts'
-import type {AssessorConflict} from './tie.ts'
 
 export const assessorIndependenceBadge = (ties: readonly AssessorConflict[], t: Translate) =>
   ties.length === 0
@@ -26,7 +32,11 @@ export const qualificationLabels = (row: Pick<AssessorTable, 'qualifications'>, 
   parseAssessorQualifications(row).map((word) => t(`assessor.qualifications.${word}`))
 
 /** Lists an assessor's conflicts of interest, each with a link to resolve it if the user may edit the assessor. */
-export const assessorConflictItems = (row: AssessorTable, ties: readonly AssessorConflict[], {ability, t}: PageReader) =>
+export const assessorConflictItems = (
+  row: AssessorTable,
+  ties: readonly AssessorConflict[],
+  {ability, t}: PageReader,
+) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),
     href: !can(ability, 'edit', assessorSubject, row)

@@ -1,7 +1,7 @@
 // Records in the audit trail every page that an external assessor opens, and explains the refusal once the assessor's
 // access period has ended.
 import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKind, transact} from '#core'
-import {startOfBangkokDay, forbidden} from '#lib'
+import {forbidden, startOfBangkokDay} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessorSelectionState, assessorTeamPath} from './assessor.ts'
 import {findLatestSelection} from './selection.store.ts'

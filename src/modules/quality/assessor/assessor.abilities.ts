@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {parseAssessmentScope} from './reach.ts'
+import {parseAssessmentScope} from './assessment-scope.ts'
 
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan', 'annual-audit-report']
 

@@ -6,7 +6,7 @@ import {requireOwnAuditUnit} from '#modules/audit'
 import {field, type Input, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
 import {assessors} from './assessor.store.ts'
-import {assessorRoles, assessorSubject, parseNamesakeIds, assessorQualifications} from './assessor.ts'
+import {assessorQualifications, assessorRoles, assessorSubject, parseNamesakeIds} from './assessor.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
 
 export const assessorFields = {

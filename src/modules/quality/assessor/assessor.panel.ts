@@ -6,15 +6,16 @@ import {assessmentSubject, isFromReceivedReport, selfAssessmentKind} from '../as
 import {noteSubject, notesPath} from '../note/assessor-note.ts'
 import {mapSampledEngagementIds} from '../sample/engagement-sample.store.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {assessorSubject, splitTrimmedLines, assessorTeamPath} from './assessor.ts'
-import {canSeeAssessmentFieldwork} from './reach.ts'
+import {canSeeAssessmentFieldwork} from './assessment-scope.ts'
+import {assessorSubject, assessorTeamPath, splitTrimmedLines} from './assessor.ts'
 import {readAssessorTeam} from './read-team.ts'
 import {listAssessmentAuthors} from './selection.ts'
 
 export const assessorPanels: PanelLoader = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
   if (subject !== assessmentSubject) return []
   const assessment = await assessments.one(db, ability, id)
-  if (!assessment || assessment.kind === selfAssessmentKind || !canSeeAssessmentFieldwork(ability, assessment)) return []
+  if (!assessment || assessment.kind === selfAssessmentKind || !canSeeAssessmentFieldwork(ability, assessment))
+    return []
   if (isFromReceivedReport(assessment) && assessment.dueOn === null) return []
   const t = translator(lang)
   const today = clock.today()

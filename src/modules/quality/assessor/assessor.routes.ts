@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {requireOwnAuditUnit} from '#modules/audit'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
-import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
+import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
@@ -10,11 +10,11 @@ import {
   fact,
   field,
   formGroup,
+  getPageReader,
   loadById,
   type PageReader,
   pageHead,
   type Routes,
-  getPageReader,
   show,
   withdrawalForm,
 } from '#web'
@@ -30,12 +30,25 @@ import {
   resolveAssessorNamesake,
 } from './assessor.actions.ts'
 import {assessors, loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, parseAssessorQualifications, assessorSelectionState, assessorTeamPath} from './assessor.ts'
-import {assessorListCrumbs, qualificationLabels, selectionBadge, assessorIndependenceBadge, assessorConflictItems} from './assessor-text.page.ts'
+import {
+  assessorPath,
+  assessorSelectionState,
+  assessorSubject,
+  assessorsPath,
+  assessorTeamPath,
+  parseAssessorQualifications,
+} from './assessor.ts'
+import {
+  assessorConflictItems,
+  assessorIndependenceBadge,
+  assessorListCrumbs,
+  qualificationLabels,
+  selectionBadge,
+} from './assessor-text.page.ts'
+import type {AssessorConflict} from './conflict-of-interest.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
 import {isOmittedFromReport} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-import type {AssessorConflict} from './tie.ts'
 
 type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly AssessorConflict[]}
 

@@ -1,11 +1,22 @@
 import {type Ability, awaitAll, entity, type Reader} from '#core'
 import {listAuditUnitKin} from '#modules/audit'
-import {findOfficialsByName, listUnitStaffOnDate, provinceOfUnit, listOfficialRelatives, loadOfficialTenures} from '#modules/personnel'
+import {
+  findOfficialsByName,
+  listOfficialRelatives,
+  listUnitStaffOnDate,
+  loadOfficialTenures,
+  provinceOfUnit,
+} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {assessorPath, assessorSubject} from './assessor.ts'
+import {
+  type AssessorConflict,
+  type AssessorConflictRecords,
+  findAssessorConflicts,
+  officeKey,
+} from './conflict-of-interest.ts'
 import type {AssessorTable} from './tables.ts'
-import {officeKey, type AssessorConflict, type AssessorConflictRecords, findAssessorConflicts} from './tie.ts'
 
 export const assessors = entity('assessor', {
   subject: assessorSubject,
@@ -25,7 +36,6 @@ export const visibleAssessors = (db: Reader, ability: Ability): Promise<Assessor
 
 export const assessorsById = async (db: Reader, ids: readonly string[]): Promise<AssessorTable[]> =>
   ids.length === 0 ? [] : db.selectFrom('assessor').selectAll().where('id', 'in', ids).orderBy('id').execute()
-
 
 /** Finds the conflicts of interest of a unit's assessors on a date, keyed by assessor ID. */
 export async function loadAssessorConflicts(

@@ -1,9 +1,15 @@
 import {canSome} from '#core'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfAssessmentKind} from '../assessment/assessment.ts'
+import {
+  assessmentPath,
+  assessmentSubject,
+  isAssessorsTurn,
+  isCompleted,
+  selfAssessmentKind,
+} from '../assessment/assessment.ts'
+import {canSeeAssessmentFieldwork} from './assessment-scope.ts'
 import {assessorSelectionState, assessorTeamPath} from './assessor.ts'
-import {canSeeAssessmentFieldwork} from './reach.ts'
 import {readAssessorTeam} from './read-team.ts'
 
 /**
@@ -25,7 +31,9 @@ export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) =>
         }
       })
   if (!canSome(ability, 'edit', assessmentSubject)) return []
-  const open = (await visibleAssessments(db, ability)).filter((row) => row.kind !== selfAssessmentKind && !isCompleted(row))
+  const open = (await visibleAssessments(db, ability)).filter(
+    (row) => row.kind !== selfAssessmentKind && !isCompleted(row),
+  )
   const teams = await Promise.all(open.map((assessment) => readAssessorTeam(db, assessment, today)))
   return teams.flatMap((team, at) => {
     const tied = team.filter(({part, ties}) => ties.length > 0 && assessorSelectionState(part, today) !== 'ended')

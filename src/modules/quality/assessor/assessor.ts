@@ -23,8 +23,9 @@ export const assessorRoles = ['member', 'lead'] as const
 /** For how many months, at most, an account may see an assessment. */
 export const maxAssessorAccessMonths = 12
 
-export const parseAssessorQualifications = ({qualifications: stored}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
-  readJson<Qualification[]>(stored)
+export const parseAssessorQualifications = ({
+  qualifications: stored,
+}: Pick<AssessorTable, 'qualifications'>): Qualification[] => readJson<Qualification[]>(stored)
 
 export const parseNamesakeIds = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
 

@@ -1,5 +1,5 @@
 import {canSome, type Module, translator} from '#core'
-import {findVisibleDecision, findOpenDecision} from '#services/approvals'
+import {findOpenDecision, findVisibleDecision} from '#services/approvals'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {assessmentSubject, selfAssessmentKind} from '../assessment/assessment.ts'
 import {assessorSubject} from './assessor.ts'

@@ -2,9 +2,9 @@ import type {Reader} from '#core'
 import type {Day} from '#thai'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {assessorsById, loadAssessorConflictRecords} from './assessor.store.ts'
+import {findAssessorConflicts} from './conflict-of-interest.ts'
 import {listAssessmentSelections} from './selection.store.ts'
 import type {SelectedAssessor} from './selection.ts'
-import {findAssessorConflicts} from './tie.ts'
 
 /**
  * Lists an assessment's current and former assessors, with their conflicts of interest as of the completion date, or
@@ -22,7 +22,13 @@ export async function readAssessorTeam(
   return selections.flatMap((part) => {
     const assessor = assessors.find((each) => each.id === part.assessorId)
     return assessor
-      ? [{part, assessor, ties: findAssessorConflicts({...assessor, declaredOn: part.declaredOn}, records, completedOn ?? today)}]
+      ? [
+          {
+            part,
+            assessor,
+            ties: findAssessorConflicts({...assessor, declaredOn: part.declaredOn}, records, completedOn ?? today),
+          },
+        ]
       : []
   })
 }

@@ -2,7 +2,7 @@
 
 import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {findOpenAccountId, endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
+import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
 import {problemAt} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -11,8 +11,14 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSample} from '../sample/engagement-sample.store.ts'
 import type {AssessorSelectionInput} from './assessor.actions.ts'
 import {assessors, assessorsById, loadAssessorConflicts} from './assessor.store.ts'
-import {maxAssessorAccessMonths, assessorSelectionState} from './assessor.ts'
-import {accountOfAssessor, deleteSelections, assessorSelections, listAssessmentSelections, selectionsOfAssessor} from './selection.store.ts'
+import {assessorSelectionState, maxAssessorAccessMonths} from './assessor.ts'
+import {
+  accountOfAssessor,
+  assessorSelections,
+  deleteSelections,
+  listAssessmentSelections,
+  selectionsOfAssessor,
+} from './selection.store.ts'
 import {isAssessmentAuthor, isOmittedFromReport, listAssessorObstacles} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
@@ -81,10 +87,12 @@ async function validateSelection(
     ['on', 'to-come'].includes(assessorSelectionState(part, tx.today)),
   )
   if (activeSelections.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
-  if (role === 'lead' && activeSelections.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
+  if (role === 'lead' && activeSelections.some((part) => part.role === 'lead'))
+    problems.push(wrong('role', 'leadThere'))
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
   else if (toDay < tx.today && assessment.onPaper === 0) problems.push(wrong('toDay', 'overAlready'))
-  else if (toDay > addMonths(fromDay, maxAssessorAccessMonths)) problems.push(wrong('toDay', 'tooLong', {months: maxAssessorAccessMonths}))
+  else if (toDay > addMonths(fromDay, maxAssessorAccessMonths))
+    problems.push(wrong('toDay', 'tooLong', {months: maxAssessorAccessMonths}))
   return problems
 }
 
@@ -106,8 +114,11 @@ async function findAssessorAccount(
   const account = id === null ? undefined : await accountOfAssessor(tx.db, id)
   if (!account) return refused('noAccount')
   if (account.officialId !== null || account.id === tx.actor.accountId) return refused('accountFromHere')
-  const others = (await listAssessmentSelections(tx.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
-  if (others.some((part) => ['on', 'to-come'].includes(assessorSelectionState(part, tx.today)))) return refused('accountTaken')
+  const others = (await listAssessmentSelections(tx.db, [assessment.id])).filter(
+    ({accountId}) => accountId === account.id,
+  )
+  if (others.some((part) => ['on', 'to-come'].includes(assessorSelectionState(part, tx.today))))
+    return refused('accountTaken')
   return {id: account.id, problems: []}
 }
 
@@ -129,7 +140,10 @@ export async function endAssessorSelection(
   await revokeAccess(tx, part, reason)
   const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
-  await assessorSelections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {after, reason})
+  await assessorSelections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {
+    after,
+    reason,
+  })
 }
 
 /**
@@ -174,14 +188,20 @@ export const declarationCorrection = assessorSelections.correction({
 export const assessorAccessRenewal = assessorSelections.correction({
   parent: lockExternalAssessment,
   async apply(tx, part, {toDay, reason}: ReasonOnlyInput & {toDay: string}, {parent: assessment}) {
-    if (part.accountId === null || !isAssessmentAuthor(part, assessment.completedOn)) throw conflict('assessment.problem.state')
+    if (part.accountId === null || !isAssessmentAuthor(part, assessment.completedOn))
+      throw conflict('assessment.problem.state')
     const fromDay = part.fromDay > tx.today ? part.fromDay : tx.today
     if (toDay < fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
     if (toDay > addMonths(fromDay, maxAssessorAccessMonths))
       throw invalidField('toDay', 'assessor.problem.tooLong', {months: maxAssessorAccessMonths})
     if ((await accountOfAssessor(tx.db, part.accountId))?.officialId) throw conflict('assessor.problem.accountFromHere')
     await revokeAccess(tx, part, reason)
-    await grantRoleOverRecord(tx, part.accountId, {...assessorGrant(assessment.id), fromDay, toDay, reason}, part.unitId)
+    await grantRoleOverRecord(
+      tx,
+      part.accountId,
+      {...assessorGrant(assessment.id), fromDay, toDay, reason},
+      part.unitId,
+    )
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
     await assessorSelections.change(tx, part, {toDay, endedOn: null, endReason: null}, 'access-renewed', {
       after: {assessor: assessor?.name},
@@ -211,7 +231,8 @@ export const selectionWithdrawal = assessorSelections.withdrawal({
 
 /** Removes the assessors and the sample of a discarded assessment. */
 export async function removeAssessorsAndSample(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
-  for (const part of await listAssessmentSelections(tx.db, [id])) if (part.endedOn === null) await revokeAccess(tx, part, reason)
+  for (const part of await listAssessmentSelections(tx.db, [id]))
+    if (part.endedOn === null) await revokeAccess(tx, part, reason)
   await deleteSelections(tx.db, id)
   await deleteSample(tx.db, id)
 }

@@ -5,10 +5,10 @@ import {
   correctionForm,
   field,
   formGroup,
+  getPageReader,
   type PageReader,
   pageHead,
   type Routes,
-  getPageReader,
   show,
   withdrawalForm,
   withQuery,
@@ -20,10 +20,17 @@ import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {assessorSelectionFields} from './assessor.actions.ts'
 import {loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, splitTrimmedLines, assessorSelectionState, assessorTeamPath} from './assessor.ts'
-import {qualificationLabels, selectionBadge, assessorIndependenceBadge} from './assessor-text.page.ts'
+import {
+  assessorPath,
+  assessorSelectionState,
+  assessorSubject,
+  assessorsPath,
+  assessorTeamPath,
+  splitTrimmedLines,
+} from './assessor.ts'
+import {assessorIndependenceBadge, qualificationLabels, selectionBadge} from './assessor-text.page.ts'
 import {assessorViewSubject} from './assessor-viewing.ts'
-import {loadExternalAssessment, assertAssessmentNotCompleted} from './external-assessment-of.ts'
+import {assertAssessmentNotCompleted, loadExternalAssessment} from './load-external-assessment.ts'
 import {readAssessorTeam} from './read-team.ts'
 import {
   assessorAccessRenewal,
@@ -32,7 +39,13 @@ import {
   selectAssessor,
   selectionWithdrawal,
 } from './selection.actions.ts'
-import {type SelectedAssessor, isAssessmentAuthor, isOmittedFromReport, listAssessmentAuthors, listAssessorObstacles} from './selection.ts'
+import {
+  isAssessmentAuthor,
+  isOmittedFromReport,
+  listAssessmentAuthors,
+  listAssessorObstacles,
+  type SelectedAssessor,
+} from './selection.ts'
 
 type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly SelectedAssessor[]}
 
@@ -66,7 +79,10 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
         end: canEdit && state !== 'ended' ? `${path}/${part.id}/end` : null,
         declaredOn: part.declaredOn,
         declare: canEdit ? `${path}/${part.id}/declaration` : null,
-        renew: canEdit && part.accountId && isAssessmentAuthor(part, assessment.completedOn) ? `${path}/${part.id}/access` : null,
+        renew:
+          canEdit && part.accountId && isAssessmentAuthor(part, assessment.completedOn)
+            ? `${path}/${part.id}/access`
+            : null,
         withdraw: canEdit ? `${path}/${part.id}/withdrawal` : null,
       }
     }),
@@ -121,7 +137,9 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       const rows = await registered(ctx, unitId)
       const ties = await loadAssessorConflicts(db, unitId, rows, clock.today())
       const options = rows.map((row) => {
-        const obstacles = listAssessorObstacles(kind, row, ties.get(row.id) ?? []).map(({key, values}) => t(key, values))
+        const obstacles = listAssessorObstacles(kind, row, ties.get(row.id) ?? []).map(({key, values}) =>
+          t(key, values),
+        )
         return {
           value: row.id,
           label: `${row.name} · ${row.office}`,

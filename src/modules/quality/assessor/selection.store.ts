@@ -12,7 +12,10 @@ export const assessorSelections = withEvents('assessmentAssessor', {
 })
 
 /** Lists the current and former assessor selections of these assessments, by start date. */
-export const listAssessmentSelections = async (db: Reader, assessmentIds: readonly string[]): Promise<AssessmentAssessorTable[]> =>
+export const listAssessmentSelections = async (
+  db: Reader,
+  assessmentIds: readonly string[],
+): Promise<AssessmentAssessorTable[]> =>
   assessmentIds.length === 0
     ? []
     : db

@@ -4,21 +4,27 @@
 import type {Message} from '#lib'
 import {findExternalAssessmentKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {type Qualification, parseAssessorQualifications} from './assessor.ts'
+import {parseAssessorQualifications, type Qualification} from './assessor.ts'
+import type {AssessorConflict} from './conflict-of-interest.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-import type {AssessorConflict} from './tie.ts'
 
 /** The qualifications that this kind of assessment needs and the assessor lacks. */
 function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qualifications'>): Qualification[] {
   const has: readonly string[] = parseAssessorQualifications(assessor)
-  return (findExternalAssessmentKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
+  return (findExternalAssessmentKind(kind)?.assessors.needs ?? []).filter(
+    (each): each is Qualification => !has.includes(each),
+  )
 }
 
 /**
  * Lists the reasons why the assessor is ineligible for this type of assessment. The list is empty for an eligible
  * assessor.
  */
-export const listAssessorObstacles = (kind: string, assessor: AssessorTable, ties: readonly AssessorConflict[]): Message[] => [
+export const listAssessorObstacles = (
+  kind: string,
+  assessor: AssessorTable,
+  ties: readonly AssessorConflict[],
+): Message[] => [
   ...ties.map(({message}) => message),
   ...qualificationsMissing(kind, assessor).map((word) => ({
     key: 'assessor.problem.qualificationMissing',
@@ -26,14 +32,20 @@ export const listAssessorObstacles = (kind: string, assessor: AssessorTable, tie
   })),
 ]
 
-export type SelectedAssessor = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly AssessorConflict[]}
+export type SelectedAssessor = {
+  part: AssessmentAssessorTable
+  assessor: AssessorTable
+  ties: readonly AssessorConflict[]
+}
 
 /**
  * Whether the report names an assessor as an author. Every assessor is an author, except those who left before the
  * conclusion.
  */
-export const isAssessmentAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
-  endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
+export const isAssessmentAuthor = (
+  {endedOn, staysAuthor}: AssessmentAssessorTable,
+  completedOn: string | null,
+): boolean => endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
 
 /** Whether a received report completed the assessment without naming this assessor. Titles and spaces are ignored. */
 export function isOmittedFromReport(
@@ -44,9 +56,13 @@ export function isOmittedFromReport(
   return assessorNames !== null && !assessorNames.replace(/\s/g, '').includes(bareName)
 }
 
-export const listAssessmentAuthors = (assessment: QualityAssessmentTable, team: readonly SelectedAssessor[]): SelectedAssessor[] =>
+export const listAssessmentAuthors = (
+  assessment: QualityAssessmentTable,
+  team: readonly SelectedAssessor[],
+): SelectedAssessor[] =>
   team.filter(
-    ({part, assessor}) => isAssessmentAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
+    ({part, assessor}) =>
+      isAssessmentAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
   )
 
 /**

@@ -4,7 +4,7 @@ import {field, type VersionedInput} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import {requireTaskOwnerName} from '../colleagues.ts'
-import {stepById, cycleSteps, stepsOfAssessment} from './cycle.store.ts'
+import {cycleSteps, stepById, stepsOfAssessment} from './cycle.store.ts'
 import type {CycleStepTable} from './tables.ts'
 
 const messagePrefix = 'cycle.stepForm'
@@ -13,7 +13,11 @@ export const cycleStepFields = {
   name: field.text(240, {label: `${messagePrefix}.name`}),
   dueOn: field.date({label: `${messagePrefix}.dueOn`}),
   ownerId: field.reference({label: `${messagePrefix}.owner`, optional: true}),
-  documents: field.textarea(4000, {label: `${messagePrefix}.documents`, help: `${messagePrefix}.documentsHelp`, optional: true}),
+  documents: field.textarea(4000, {
+    label: `${messagePrefix}.documents`,
+    help: `${messagePrefix}.documentsHelp`,
+    optional: true,
+  }),
   doneOn: field.actDay({label: `${messagePrefix}.doneOn`, optional: true}),
   reference: field.text(240, {label: `${messagePrefix}.reference`, optional: true}),
   note: field.textarea(4000, {label: `${messagePrefix}.note`, optional: true}),

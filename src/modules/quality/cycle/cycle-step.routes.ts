@@ -26,7 +26,12 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
     if (step === undefined) throw notFound()
     const task =
       step &&
-      findCycleStepTask(step, {kind: row.kind, rows: await listUnitAssessments(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
+      findCycleStepTask(
+        step,
+        {kind: row.kind, rows: await listUnitAssessments(deps.db, row.unitId)},
+        row.lang,
+        translatorFor(ctx),
+      )
     return {...row, step, work: task, finishedOn: step?.doneOn ? null : task?.doneOn}
   }
 
@@ -64,7 +69,8 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
         return {
           ...(await page()),
           work: work && {label: work.label, href: work.href},
-          removal: step?.doneOn === null ? confirmButton({action: `${cycleStepPath(step)}/removal`, ...button}, t) : null,
+          removal:
+            step?.doneOn === null ? confirmButton({action: `${cycleStepPath(step)}/removal`, ...button}, t) : null,
         }
       },
       check: ({doneOn}) => (doneOn && doneOn > deps.clock.today() ? [problemAt('doneOn', 'cycle.problem.future')] : []),

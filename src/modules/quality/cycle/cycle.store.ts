@@ -1,6 +1,6 @@
 import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
-import {listUnitAssessments, assessmentEventOptions} from '../assessment/assessment.store.ts'
+import {assessmentEventOptions, listUnitAssessments} from '../assessment/assessment.store.ts'
 import {selfAssessmentKind} from '../assessment/assessment.ts'
 import {isStepDone} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'

@@ -1,6 +1,6 @@
 // The five years between two external assessments: when the next one is due, and the steps that prepare it.
 import {addMonths, addYears, type Day, type Lang} from '#thai'
-import {findExternalAssessmentKind, assessmentWarningMonths} from '../assessment/external-kind.ts'
+import {assessmentWarningMonths, findExternalAssessmentKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
 
@@ -19,7 +19,11 @@ export type AssessmentCycle = {
  * Calculates when the next external assessment is due, counting from the last one, or else from the unit's
  * establishment. `years` is null when no rule sets the interval.
  */
-export function calculateAssessmentCycle(lastCompletedOn: Day | null, establishedOn: Day | null, years: number | null): AssessmentCycle {
+export function calculateAssessmentCycle(
+  lastCompletedOn: Day | null,
+  establishedOn: Day | null,
+  years: number | null,
+): AssessmentCycle {
   const from = lastCompletedOn ?? establishedOn
   if (from === null || years === null) return {from: null, counts: null, dueOn: null, warnOn: null}
   const dueOn = addYears(from, years)

@@ -29,7 +29,9 @@ const selfAssessmentValidMonths = 12
  * the step look late.
  */
 const findSelfAssessmentForStep = (dueOn: Day, rows: StepTaskValues['rows']) =>
-  rows.findLast((row) => isSelfAssessment(row) && (row.completedOn ?? '') > addMonths(dueOn, -selfAssessmentValidMonths))
+  rows.findLast(
+    (row) => isSelfAssessment(row) && (row.completedOn ?? '') > addMonths(dueOn, -selfAssessmentValidMonths),
+  )
 
 const stateOrder = ['answering', 'finalising', 'concluded', 'proposed', 'reported']
 
@@ -58,7 +60,8 @@ export function findCycleStepTask(
   const known = findExternalAssessmentKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
   if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null
-  const found = findSelfAssessmentForStep(dueOn, rows) ?? rows.find((row) => isSelfAssessment(row) && row.completedOn === null)
+  const found =
+    findSelfAssessmentForStep(dueOn, rows) ?? rows.find((row) => isSelfAssessment(row) && row.completedOn === null)
   if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsPath}/new`, doneOn: null}
   return {label: assessmentName(found, lang, t), href: assessmentPath(found.id), doneOn: found.completedOn}
 }

@@ -11,7 +11,7 @@ import {requiredEvidenceText} from '../readiness/readiness.page.ts'
 import {requireStandardsEdition, standardPath} from '../standard/standard.ts'
 import {addEvidence, evidenceFields, evidenceWithdrawal} from './evidence.actions.ts'
 import {standardEvidence} from './evidence.store.ts'
-import {evidenceSubject, newEvidencePath, evidenceWithdrawalPath} from './evidence.ts'
+import {evidenceSubject, evidenceWithdrawalPath, newEvidencePath} from './evidence.ts'
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{standard: string}>(router, deps, {
@@ -24,7 +24,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   form('new', {
     path: newEvidencePath(':code'),
     load: (ctx: Ctx) => loadStandard(ctx, deps),
-    fields: {...evidenceFields, files: field.files({label: 'readiness.evidence.files', accept: buildAcceptAttribute()})},
+    fields: {
+      ...evidenceFields,
+      files: field.files({label: 'readiness.evidence.files', accept: buildAcceptAttribute()}),
+    },
     values: () => ({conforms: 'yes', fromDay: deps.clock.today()}),
     // The title says what has to be shown, because the standard's code alone says little.
     page: ({standard: code, name}, t) => ({

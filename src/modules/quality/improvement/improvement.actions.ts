@@ -4,8 +4,13 @@ import {attachUploads} from '#services/files'
 import {field, type Upload, type VersionedInput} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
 import {isSelfVerificationBarred, requireTaskOwnerName} from '../colleagues.ts'
-import {listAssessmentImprovements, improvementFollowUps, listImprovementFollowUps, improvements} from './improvement.store.ts'
-import {findLastPlanDate, isLinkingFollowUp, isImprovementPlanned, isImprovementActive} from './improvement.ts'
+import {
+  improvementFollowUps,
+  improvements,
+  listAssessmentImprovements,
+  listImprovementFollowUps,
+} from './improvement.store.ts'
+import {findLastPlanDate, isImprovementActive, isImprovementPlanned, isLinkingFollowUp} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 export const improvementPlanFields = {
@@ -71,7 +76,12 @@ export async function reassignImprovement(tx: Tx, id: string, ownerId: string): 
 }
 
 /** Records the date of the assessment's improvement plan once every active improvement has an owner and a due date. */
-async function recordPlanDateIfComplete(tx: Tx, assessmentId: string, plannedOn: string, dateField = 'plannedOn'): Promise<void> {
+async function recordPlanDateIfComplete(
+  tx: Tx,
+  assessmentId: string,
+  plannedOn: string,
+  dateField = 'plannedOn',
+): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)
   if (!assessment || assessment.improvementPlanOn !== null) return
   if (assessment.completedOn && plannedOn < assessment.completedOn)
@@ -93,7 +103,13 @@ async function addFollowUp(
   // A backdated follow-up does not override the status set by a follow-up with a later date.
   const [latest] = await listImprovementFollowUps(tx.db, row.id)
   const isOverruled = kind !== 'same' && kind !== 'closed' && latest && latest.onDay > onDay
-  const {payload} = await improvementFollowUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
+  const {payload} = await improvementFollowUps.insert(tx, {
+    actionId: row.id,
+    unitId: row.unitId,
+    kind,
+    onDay,
+    words: text,
+  })
   await improvements.change(tx, row, isOverruled ? {} : changes, kind, payload)
 }
 
@@ -121,7 +137,8 @@ export async function verifyImprovement(
 ): Promise<void> {
   const row = await lockActiveImprovement(tx, id, 'verify', version)
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
-  if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+  if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today))
+    throw forbidden('improvement.problem.own')
   if (outcome === 'closed' && row.doneOn && onDay < row.doneOn)
     throw invalidField('onDay', 'improvement.problem.beforeDone', {day: row.doneOn})
   const changes =
@@ -143,7 +160,8 @@ export const followUpWithdrawal = improvementFollowUps.withdrawal({
     if (row.state === 'carried') throw conflict('improvement.problem.over')
     if (step.kind === 'closed' || step.kind === 'not-done') {
       tx.require('verify', 'ImprovementAction', row)
-      if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+      if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today))
+        throw forbidden('improvement.problem.own')
     }
     const others = (await listImprovementFollowUps(tx.db, row.id)).filter((each) => each.id !== step.id)
     const last = others.find(({kind}) => kind !== 'closed')

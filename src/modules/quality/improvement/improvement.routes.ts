@@ -2,7 +2,7 @@ import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {requireAuditors} from '#modules/audit'
 import {type listFileViews, listFileViewsByRecord} from '#services/files'
-import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
+import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -10,13 +10,13 @@ import {
   fact,
   field,
   formGroup,
+  getPageReader,
   loadById,
   loadEntry,
   type PageReader,
   pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
@@ -28,26 +28,32 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {colleagueOptions, isSelfVerificationBarred} from '../colleagues.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {
-  followUpImprovement,
+  duplicateImprovementFields,
   followUpFields,
+  followUpImprovement,
   followUpWithdrawal,
+  improvementPlanFields,
   markImprovementAsDuplicate,
   planImprovement,
-  improvementPlanFields,
-  duplicateImprovementFields,
   verificationFields,
   verifyImprovement,
 } from './improvement.actions.ts'
 import {
+  clearDepartedOwners,
+  improvements,
   listAssessmentImprovements,
   listImprovementFollowUps,
-  improvements,
   listImprovementLineageIds,
-  readDuplicateImprovements,
   listVisibleImprovements,
-  clearDepartedOwners,
+  readDuplicateImprovements,
 } from './improvement.store.ts'
-import {improvementPath, improvementsPath, isImprovementOverdue, isLinkingFollowUp, isImprovementActive} from './improvement.ts'
+import {
+  improvementPath,
+  improvementsPath,
+  isImprovementActive,
+  isImprovementOverdue,
+  isLinkingFollowUp,
+} from './improvement.ts'
 import {improvementBadge, improvementRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
@@ -110,7 +116,8 @@ function improvementPage(
 ) {
   const {ability, lang, t} = reader
   const path = improvementPath(row.id)
-  const may = (action: Action<'ImprovementAction'>) => isImprovementActive(row) && can(ability, action, 'ImprovementAction', row)
+  const may = (action: Action<'ImprovementAction'>) =>
+    isImprovementActive(row) && can(ability, action, 'ImprovementAction', row)
   const mayWithdraw = (entry: ImprovementFollowUpTable) =>
     row.state === 'carried'
       ? row.sameAsId !== null && isLinkingFollowUp(entry) && can(ability, 'plan', 'ImprovementAction', row)
@@ -303,7 +310,12 @@ async function showImprovement(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, improvements, 'read')(ctx)
   const assessment = orNotFound(await assessmentById(deps.db, row.assessmentId))
   const {actor} = ctx.state.caller
-  const files = await listFileViewsByRecord(deps, 'ImprovementAction', await listImprovementLineageIds(deps.db, row), translatorFor(ctx))
+  const files = await listFileViewsByRecord(
+    deps,
+    'ImprovementAction',
+    await listImprovementLineageIds(deps.db, row),
+    translatorFor(ctx),
+  )
   const details = {
     row,
     assessment,

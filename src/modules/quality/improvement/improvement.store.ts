@@ -184,7 +184,11 @@ type Owned = Pick<ImprovementActionTable, 'unitId' | 'state' | 'ownerId' | 'owne
  * Returns the rows with the owner cleared from each open improvement whose owner has left the unit by `day` or by the
  * due date.
  */
-export async function clearDepartedOwners<R extends Owned>(db: Reader, rows: readonly R[], day: Day | null): Promise<R[]> {
+export async function clearDepartedOwners<R extends Owned>(
+  db: Reader,
+  rows: readonly R[],
+  day: Day | null,
+): Promise<R[]> {
   const lastDayOf = await loadLastServiceDayLookup(
     db,
     rows.map(({ownerId}) => ownerId),

@@ -11,8 +11,10 @@ export const improvementPath = (id: string): string => `${improvementsPath}/${id
 export const isImprovementActive = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>
   state === 'open' || state === 'done'
 
-export const isImprovementOverdue = ({state, dueOn}: Pick<ImprovementActionTable, 'state' | 'dueOn'>, today: Day): boolean =>
-  state === 'open' && dueOn !== null && dueOn < today
+export const isImprovementOverdue = (
+  {state, dueOn}: Pick<ImprovementActionTable, 'state' | 'dueOn'>,
+  today: Day,
+): boolean => state === 'open' && dueOn !== null && dueOn < today
 
 /** Whether an improvement has both an owner and a due date. */
 export const isImprovementPlanned = ({ownerId, dueOn}: Pick<ImprovementActionTable, 'ownerId' | 'dueOn'>): boolean =>
@@ -25,4 +27,5 @@ export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day |
     .at(-1) ?? null
 
 /** Whether a follow-up says that its improvement continues under another one. */
-export const isLinkingFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean => kind === 'same' || kind === 'carried'
+export const isLinkingFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean =>
+  kind === 'same' || kind === 'carried'

@@ -7,7 +7,12 @@ import {assessments} from '../assessment/assessment.store.ts'
 import {listEditionPractices} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
-import {listAssessmentImprovements, listImprovementFollowUps, improvements, readDuplicateImprovements} from './improvement.store.ts'
+import {
+  improvements,
+  listAssessmentImprovements,
+  listImprovementFollowUps,
+  readDuplicateImprovements,
+} from './improvement.store.ts'
 import {improvementSubject} from './improvement.ts'
 import type {RecommendationRow} from './recommendation.fields.ts'
 import type {ImprovementActionTable} from './tables.ts'
@@ -36,7 +41,9 @@ async function saveRecommendation(
 }
 
 const isFollowedUp = async ({db}: Tx, {id, carriedFromId}: ImprovementActionTable): Promise<boolean> =>
-  carriedFromId !== null || (await listImprovementFollowUps(db, id)).length > 0 || (await readDuplicateImprovements(db, id)).length > 0
+  carriedFromId !== null ||
+  (await listImprovementFollowUps(db, id)).length > 0 ||
+  (await readDuplicateImprovements(db, id)).length > 0
 
 /** Deletes recommendations that were recorded by mistake. @throws Refusal conflict: one of them has been followed up */
 export async function removeRecommendations(tx: Tx, rows: readonly ImprovementActionTable[], reason?: string) {
@@ -82,7 +89,10 @@ export async function saveListedRecommendations(
 ) {
   const actions = await listAssessmentImprovements(tx.db, assessment.id)
   const standards = new Map(
-    listEditionPractices(requireStandardsEdition(assessment.edition)).map((each) => [each.practice.code, each.standard.code]),
+    listEditionPractices(requireStandardsEdition(assessment.edition)).map((each) => [
+      each.practice.code,
+      each.standard.code,
+    ]),
   )
   for (const {key, recommendation, ...input} of rows) {
     const stored = actions.find(({id}) => id === key)

@@ -1,11 +1,18 @@
 import type {Translate} from '#core'
-import {findingAgeBand, findingAgeBands, conductRecordLinks} from '#modules/audit'
+import {conductRecordLinks, findingAgeBand, findingAgeBands} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
 import type {PageReader} from '#web'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
+import {linkCollectedRecords} from '../readiness/collected-records.page.ts'
 import type {CollectorInput, CollectorResult} from '../readiness/collector.ts'
-import {linkCollectedRecords} from '../readiness/sight.page.ts'
-import {type MonitoringMeasure, measureNames, monitoringMeasures, monitoringPath, quarterPath, trainingMinutesByAuditor} from './monitoring.ts'
+import {
+  type MonitoringMeasure,
+  measureNames,
+  monitoringMeasures,
+  monitoringPath,
+  quarterPath,
+  trainingMinutesByAuditor,
+} from './monitoring.ts'
 import type {Quarter} from './quarter.ts'
 
 export type MonitoredQuarter = {quarter: Quarter; grounds: CollectorInput}
@@ -50,7 +57,12 @@ const quarterName = ({quarter, fiscalYear: year}: Quarter, t: Translate) => t('m
 type Amount = {done: number; all: number; value: string | null}
 
 /** Builds one chart column for each quarter. Heights are percentages of the tallest column. */
-function buildChartColumns(id: string, read: readonly MonitoredQuarter[], t: Translate, amountOf: (of: MonitoredQuarter) => Amount) {
+function buildChartColumns(
+  id: string,
+  read: readonly MonitoredQuarter[],
+  t: Translate,
+  amountOf: (of: MonitoredQuarter) => Amount,
+) {
   const amounts = read.map(amountOf)
   const maxValue = Math.max(1, ...amounts.map(({all}) => all))
   const height = (amount: number) => String(Math.round((amount * 100) / maxValue))
@@ -81,7 +93,6 @@ function ageBars({conduct: {open}}: CollectorInput, today: Day, t: Translate) {
     width: String(Math.round((count * 100) / maxValue)),
   }))
 }
-
 
 /**
  * Builds the page `/audit/quality/monitoring/:quarter`, which lists the records behind one quarter's figures. `others`

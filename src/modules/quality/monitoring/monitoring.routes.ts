@@ -1,12 +1,12 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type AuditUnit, requireOwnAuditUnit, addDestroyedDataNotice} from '#modules/audit'
-import {type Ctx, type Routes, getPageReader, show} from '#web'
+import {type AuditUnit, addDestroyedDataNotice, requireOwnAuditUnit} from '#modules/audit'
+import {type Ctx, getPageReader, type Routes, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readCollectorInputs} from '../readiness/read-readiness.ts'
-import {monitoringPage, type MonitoredQuarter, quarterPage} from './monitoring.page.ts'
+import {type MonitoredQuarter, monitoringPage, quarterPage} from './monitoring.page.ts'
 import {monitoringPath} from './monitoring.ts'
-import {type Quarter, parseQuarterId, quartersUntil} from './quarter.ts'
+import {parseQuarterId, type Quarter, quartersUntil} from './quarter.ts'
 
 /** How many quarters the charts show: two fiscal years. */
 const quartersShown = 8

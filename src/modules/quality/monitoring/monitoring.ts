@@ -1,6 +1,6 @@
 // Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
-import {type ConformanceCollector, type CollectorInput, classifyConformance} from '../readiness/collector.ts'
+import {type CollectorInput, type ConformanceCollector, classifyConformance} from '../readiness/collector.ts'
 import {conformanceCollectors} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 

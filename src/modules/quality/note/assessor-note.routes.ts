@@ -5,19 +5,24 @@ import {
   type Ctx,
   confirmButton,
   formGroup,
+  getPageReader,
   type PageReader,
   pageHead,
   type Routes,
-  getPageReader,
   withdrawalButton,
 } from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {loadExternalAssessment} from '../assessor/external-assessment-of.ts'
+import {loadExternalAssessment} from '../assessor/load-external-assessment.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
-import {changeAssessorNote, assessorNoteFields, assessorNoteWithdrawal, addAssessorNote} from './assessor-note.actions.ts'
+import {
+  addAssessorNote,
+  assessorNoteFields,
+  assessorNoteWithdrawal,
+  changeAssessorNote,
+} from './assessor-note.actions.ts'
 import {visibleNotes} from './assessor-note.store.ts'
 import {noteSubject, notesPath} from './assessor-note.ts'
 

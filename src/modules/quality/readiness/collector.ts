@@ -5,7 +5,9 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {deadlineRules, ReadinessRuleParameter} from './params.ts'
 
 /** The record types that can show conformance to a standard. */
-export type ConformanceRecords = ConductRecords & {assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>}
+export type ConformanceRecords = ConductRecords & {
+  assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>
+}
 
 /** The input of all collectors, as it was on `conduct.day`. An entry of `numbers` is null when no rule defines it. */
 export type CollectorInput = {

@@ -4,10 +4,15 @@
 import type {AuditUnitConduct} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
 import {selfAssessmentKind} from '../assessment/assessment.ts'
-import {type ConformanceCollector, type CollectorInput, classifyRequiredRecords, type CollectorResult, classifyConformance} from './collector.ts'
+import {
+  type CollectorInput,
+  type CollectorResult,
+  type ConformanceCollector,
+  classifyConformance,
+  classifyRequiredRecords,
+} from './collector.ts'
 import {findingCollectors} from './finding-collectors.ts'
 import {planCollectors, unitCollectors} from './unit-collectors.ts'
-
 
 type StartedEngagement = AuditUnitConduct['begun'][number]
 type ReportedEngagement = AuditUnitConduct['reported'][number]
@@ -31,7 +36,9 @@ const engagementCollectors = {
   exitMeeting: checkReportedEngagements(({exitOn, reportSubmittedOn}) => notAfter(exitOn, reportSubmittedOn)),
   risksConsidered: checkStartedEngagements(({risks}) => risks === 1),
   criteriaSet: checkStartedEngagements(({criteria}) => criteria === 1),
-  programmeFirst: checkStartedEngagements(({programmeApprovedOn, startedOn}) => notAfter(programmeApprovedOn, startedOn)),
+  programmeFirst: checkStartedEngagements(({programmeApprovedOn, startedOn}) =>
+    notAfter(programmeApprovedOn, startedOn),
+  ),
   ledFromStart: checkStartedEngagements(({ledSince, startedOn}) => notAfter(ledSince, startedOn)),
   objectivesAndScope: checkReportedEngagements(({report}) => report.hasObjectives && report.hasScope),
   noLookBack: checkReportedEngagements(({report}) => report.auditorsWithinLookBack === 0),
@@ -42,8 +49,12 @@ const engagementCollectors = {
     ({report, papers}) =>
       Number(papers) > 0 && report.workingPapersUnreviewed === 0 && report.workingPapersSelfReviewed === 0,
   ),
-  concluded: checkReportedEngagements(({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0),
-  reportComplete: checkReportedEngagements(({report}) => report.hasObjectives && report.hasScope && report.hasConclusion),
+  concluded: checkReportedEngagements(
+    ({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0,
+  ),
+  reportComplete: checkReportedEngagements(
+    ({report}) => report.hasObjectives && report.hasScope && report.hasConclusion,
+  ),
   // a report that has not been submitted counts as late from the day after its deadline
   reportInTime: ({conduct: {reported, unreported, day}, dueOn}) =>
     classifyConformance('engagement', [...unreported, ...reported], ({fieldworkEndedOn, reportSubmittedOn}) => {
@@ -53,16 +64,19 @@ const engagementCollectors = {
       return day <= last ? null : false
     }),
   // A report that still awaits the governor's decision is not counted.
-  reportDecided: checkReportedEngagements(({reportDecidedOn}, {conduct}) => ((reportDecidedOn ?? '9') <= conduct.day ? true : null)),
+  reportDecided: checkReportedEngagements(({reportDecidedOn}, {conduct}) =>
+    (reportDecidedOn ?? '9') <= conduct.day ? true : null,
+  ),
   reportSent: checkReportedEngagements(({reportDecidedOn, reportSentOn}, {conduct}) =>
     (reportDecidedOn ?? '9') <= conduct.day ? (reportSentOn ?? '9') <= conduct.day : null,
   ),
 } as const satisfies Record<string, ConformanceCollector>
 
-
 /** The last self-assessment, or the last external one, that was completed by the day. */
 function findLastAssessment({assessments, conduct: {day}}: CollectorInput, self: boolean) {
-  const done = assessments.filter(({kind, completedOn}) => (kind === selfAssessmentKind) === self && (completedOn ?? '9') <= day)
+  const done = assessments.filter(
+    ({kind, completedOn}) => (kind === selfAssessmentKind) === self && (completedOn ?? '9') <= day,
+  )
   return done.toSorted((one, other) => ((one.completedOn ?? '') < (other.completedOn ?? '') ? -1 : 1)).slice(-1)
 }
 

@@ -1,6 +1,6 @@
 // Collectors that check findings and their follow-up for conformance to the standards.
 import type {AuditUnitConduct} from '#modules/audit'
-import {type ConformanceCollector, type CollectorInput, type CollectorResult, classifyConformance} from './collector.ts'
+import {type CollectorInput, type CollectorResult, type ConformanceCollector, classifyConformance} from './collector.ts'
 
 type Finding = AuditUnitConduct['issued'][number]
 
@@ -10,7 +10,9 @@ const checkIssuedFindings =
     classifyConformance('finding', grounds.conduct.issued, (row) => holds(row, grounds))
 
 export const findingCollectors = {
-  conditionAgainstCriteria: checkIssuedFindings(({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3),
+  conditionAgainstCriteria: checkIssuedFindings(
+    ({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3,
+  ),
   effectStated: checkIssuedFindings(({effect}) => effect === 1),
   actionAgreed: checkIssuedFindings(({recommendation, owner, dueOn}) => recommendation + owner === 2 && dueOn !== null),
   fiveParts: checkIssuedFindings(

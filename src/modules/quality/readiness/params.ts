@@ -3,7 +3,7 @@
 import type {Message} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {withQuery} from '#web'
-import {type StandardsEdition, findStandardsEdition, findStandardsInForce} from '../standard/standard.ts'
+import {findStandardsEdition, findStandardsInForce, type StandardsEdition} from '../standard/standard.ts'
 
 /**
  * The look-back periods on offer, in years. One year shows current practice; external assessors look back five years.

@@ -8,13 +8,17 @@ import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {listStandardEvidence} from '../evidence/evidence.store.ts'
 import type {CollectorInput} from './collector.ts'
 import {deadlineRules, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
-import {type Readiness, calculateReadiness} from './readiness.ts'
+import {calculateReadiness, type Readiness} from './readiness.ts'
 
 /** A period: records are taken as they were on `to`, and events since `from`. */
 export type ReadinessPeriod = {from: Day; to: Day}
 
 /** Loads the collectors' input for each period, in the order of `spans`. At least one period is required. */
-export async function readCollectorInputs(deps: Deps, unitId: string, spans: readonly ReadinessPeriod[]): Promise<CollectorInput[]> {
+export async function readCollectorInputs(
+  deps: Deps,
+  unitId: string,
+  spans: readonly ReadinessPeriod[],
+): Promise<CollectorInput[]> {
   const {db} = deps
   const first = spans.reduce((least, {from}) => (from < least ? from : least), '9')
   const last = spans.reduce((most, {to}) => (to > most ? to : most), '')
@@ -36,10 +40,20 @@ export async function readCollectorInputs(deps: Deps, unitId: string, spans: rea
 type VolatileCacheKey = [today: Day, changes: Deps['officeLaw']['changes'], lawDay: Day]
 
 const cachedReadiness = cached(
-  async (db, deps: Deps, [today, changes, lawDay]: VolatileCacheKey, unitId: string, days: readonly Day[], years: number) => {
+  async (
+    db,
+    deps: Deps,
+    [today, changes, lawDay]: VolatileCacheKey,
+    unitId: string,
+    days: readonly Day[],
+    years: number,
+  ) => {
     const fixed = {...deps, clock: {...deps.clock, today: () => today}, officeLaw: {changes, today: lawDay}}
     const spans = days.map((to) => ({from: addYears(to, -years), to}))
-    const [grounds, evidence] = await Promise.all([readCollectorInputs(fixed, unitId, spans), listStandardEvidence(db, unitId)])
+    const [grounds, evidence] = await Promise.all([
+      readCollectorInputs(fixed, unitId, spans),
+      listStandardEvidence(db, unitId),
+    ])
     return new Map(grounds.map((each) => [each.conduct.day, calculateReadiness(each, evidence)]))
   },
 )

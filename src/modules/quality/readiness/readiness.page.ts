@@ -7,9 +7,16 @@ import {calculateAssessmentResult} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {statedVerdict} from '../assessment/verdict.ts'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
-import {requireStandardsEdition, listStandardsEditions, type Standard, standardPath} from '../standard/standard.ts'
+import {listStandardsEditions, requireStandardsEdition, type Standard, standardPath} from '../standard/standard.ts'
 import {type ReadinessParams, readinessPath, readinessYearChoices} from './params.ts'
-import {mapToCollectedCodes, standardReadinessPercent, meanReadinessPercent, type Readiness, type ScoredCollectorResult, type StandardReadiness} from './readiness.ts'
+import {
+  mapToCollectedCodes,
+  meanReadinessPercent,
+  type Readiness,
+  type ScoredCollectorResult,
+  type StandardReadiness,
+  standardReadinessPercent,
+} from './readiness.ts'
 
 type ReadinessPageData = {
   asked: ReadinessParams
@@ -32,7 +39,9 @@ export function readinessPage(
   const {standards} = edition
   const of = (some: readonly Standard[]) =>
     buildPercentBar(meanReadinessPercent(readiness, [...some]), meanReadinessPercent(before.readiness, [...some]), t)
-  const rows = standards.map((standard) => buildStandardRow(standard, {asked: params, readiness, before, today, lang, t}))
+  const rows = standards.map((standard) =>
+    buildStandardRow(standard, {asked: params, readiness, before, today, lang, t}),
+  )
   const all = of(standards)
   const count = (holds: (row: (typeof rows)[number]) => boolean) => String(rows.filter(holds).length)
   const since = t('readiness.since', {day: before.day})
@@ -141,8 +150,8 @@ function listUnmetChecks(behind: readonly StandardReadiness[], t: Translate): st
   return [...names, ...questions]
 }
 
-export const requiredEvidenceText = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)
-
+export const requiredEvidenceText = (code: string, t: Translate): string =>
+  t(`readiness.asks.${code.replace('.', '-')}`)
 
 type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
 type ToDoItem = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
@@ -151,7 +160,11 @@ type ToDoItem = {label: string; href: string; tone: string; lacks: string | null
  * Lists what would improve the unit's readiness. Each item appears once, and items that affect the most standards come
  * first.
  */
-export function listReadinessToDos(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
+export function listReadinessToDos(
+  standards: readonly Standard[],
+  {asked: params, readiness, today}: ToDoParams,
+  t: Translate,
+) {
   const items = new Map<string, ToDoItem>()
   const add = (key: string, standard: string, item: () => Omit<ToDoItem, 'standards'>) => {
     const known = items.get(key) ?? {...item(), standards: new Set<string>()}
@@ -162,7 +175,8 @@ export function listReadinessToDos(standards: readonly Standard[], {asked: param
     for (const {code, seen, asks} of listMappedReadiness(readiness, standard)) {
       // Links use the standard codes of the edition that the user chose, not those of `collectedEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
-      if (asks) add(code, standard.code, () => ({label: requiredEvidenceText(code, t), href, tone: 'neutral', lacks: null}))
+      if (asks)
+        add(code, standard.code, () => ({label: requiredEvidenceText(code, t), href, tone: 'neutral', lacks: null}))
       for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
         add(each.collector, standard.code, () => ({
           label: t(`readiness.collector.${each.collector}`),

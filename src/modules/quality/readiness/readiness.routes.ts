@@ -1,9 +1,9 @@
 import {canSome, type Deps} from '#core'
-import {pluckIds, notFound} from '#lib'
-import {requireOwnAuditUnit, addDestroyedDataNotice} from '#modules/audit'
+import {notFound, pluckIds} from '#lib'
+import {addDestroyedDataNotice, requireOwnAuditUnit} from '#modules/audit'
 import {listFileViewsByRecord} from '#services/files'
 import {addMonths, addYears} from '#thai'
-import {type Ctx, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {type Ctx, getPageReader, parseQueryParams, type Routes, show} from '#web'
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
@@ -19,7 +19,7 @@ import {readEditionChoices} from '../standard/edition-choice.store.ts'
 import {listStandardsEditions, standardPath} from '../standard/standard.ts'
 import {parseReadinessQuery} from './params.ts'
 import {readReadiness} from './read-readiness.ts'
-import {compareWithSelfAssessment, readinessPage, listMappedReadiness, listReadinessToDos} from './readiness.page.ts'
+import {compareWithSelfAssessment, listMappedReadiness, listReadinessToDos, readinessPage} from './readiness.page.ts'
 import {standardPage} from './standard-readiness.page.ts'
 
 export function readinessRoutes(router: Routes, deps: Deps): void {
@@ -41,7 +41,11 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     return ctx.redirect(assessmentsPath)
   }
   const unit = await requireOwnAuditUnit(deps.db, ability, 'read', evidenceSubject)
-  const params = parseReadinessQuery(parseQueryParams(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
+  const params = parseReadinessQuery(
+    parseQueryParams(ctx),
+    deps.clock.today(),
+    await readEditionChoices(deps.db, unit.id),
+  )
   const before = addMonths(params.day, -monthsCompared)
   const found = await readReadiness(deps, {unitId: unit.id, days: [before, params.day], years: params.years})
   const read = {
@@ -72,7 +76,11 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
   const unit = await requireOwnAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
-  const params = parseReadinessQuery(parseQueryParams(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
+  const params = parseReadinessQuery(
+    parseQueryParams(ctx),
+    deps.clock.today(),
+    await readEditionChoices(deps.db, unit.id),
+  )
   // the code is looked up in the chosen edition first, then in all others
   const edition = [params.edition, ...listStandardsEditions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),
@@ -86,5 +94,10 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await listFileViewsByRecord(deps, evidenceSubject, pluckIds(evidence), reader.t)
   const read = {asked: params, edition, standard, past, unitId: unit.id, evidence, files}
   const since = {unitId: unit.id, from: addYears(days[0] ?? params.day, -params.years)}
-  show(ctx, deps, 'quality/readiness/standard', await addDestroyedDataNotice(standardPage(read, reader), deps.db, since, reader.t))
+  show(
+    ctx,
+    deps,
+    'quality/readiness/standard',
+    await addDestroyedDataNotice(standardPage(read, reader), deps.db, since, reader.t),
+  )
 }

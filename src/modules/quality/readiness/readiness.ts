@@ -3,9 +3,9 @@
 import {sumCounts} from '#lib'
 import {isEvidenceValidOn} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
-import {type StandardsEdition, requireStandardsEdition, type Standard} from '../standard/standard.ts'
+import {requireStandardsEdition, type Standard, type StandardsEdition} from '../standard/standard.ts'
 import type {CollectorInput, CollectorResult} from './collector.ts'
-import {type CollectorName, collectedEdition, conformanceCollectors, collectorsByStandard} from './collectors.ts'
+import {type CollectorName, collectedEdition, collectorsByStandard, conformanceCollectors} from './collectors.ts'
 
 export type ScoredCollectorResult = {collector: CollectorName; sight: CollectorResult; percent: number | null}
 

@@ -6,8 +6,8 @@ import type {Day} from '#thai'
 import type {PageReader} from '#web'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Standard, standardPath} from '../standard/standard.ts'
-import {requiredEvidenceText, percentText, listMappedReadiness} from './readiness.page.ts'
-import {standardReadinessPercent, type Readiness} from './readiness.ts'
+import {listMappedReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
+import {type Readiness, standardReadinessPercent} from './readiness.ts'
 
 /**
  * The data for a standard's evidence panel. `past` holds the readiness on the scoring date and then, if that date
@@ -40,7 +40,12 @@ export function buildEvidencePanel(standard: Standard, {past, files}: EvidencePa
       ...counted,
       ...behind
         .filter(({asks}) => asks)
-        .map(({code}) => ({tone: 'attention', name: requiredEvidenceText(code, t), note: t('assessment.evidence.asks'), files: []})),
+        .map(({code}) => ({
+          tone: 'attention',
+          name: requiredEvidenceText(code, t),
+          note: t('assessment.evidence.asks'),
+          files: [],
+        })),
       ...listAddedEvidence(standard, past).map(({id, conforms, words: text, recordedByName: name}) => ({
         tone: conforms ? 'good' : 'attention',
         name: text,

@@ -5,16 +5,21 @@ import type {FileView} from '#services/files'
 import type {Day} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
-import {newEvidencePath, evidenceWithdrawalPath} from '../evidence/evidence.ts'
+import {evidenceWithdrawalPath, newEvidencePath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
-import {type StandardsEdition, requireStandardsEdition, type Standard, standardPath} from '../standard/standard.ts'
+import {requireStandardsEdition, type Standard, type StandardsEdition, standardPath} from '../standard/standard.ts'
+import {linkCollectedRecords} from './collected-records.page.ts'
 import type {ConformanceRecords} from './collector.ts'
 import {collectedEdition} from './collectors.ts'
 import {type ReadinessParams, readinessPath} from './params.ts'
-import {requiredEvidenceText, percentText, listMappedReadiness} from './readiness.page.ts'
-import {standardReadinessPercent, type Readiness, type ScoredCollectorResult, type StandardReadiness} from './readiness.ts'
-import {linkCollectedRecords} from './sight.page.ts'
+import {listMappedReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
+import {
+  type Readiness,
+  type ScoredCollectorResult,
+  type StandardReadiness,
+  standardReadinessPercent,
+} from './readiness.ts'
 
 export type StandardPageData = {
   asked: ReadinessParams
@@ -65,7 +70,11 @@ export function standardPage(read: StandardPageData, reader: PageReader) {
   }
 }
 
-function buildStandardSection({code, seen, percent, asks}: StandardReadiness, read: StandardPageData, {ability, lang, t}: PageReader) {
+function buildStandardSection(
+  {code, seen, percent, asks}: StandardReadiness,
+  read: StandardPageData,
+  {ability, lang, t}: PageReader,
+) {
   const own = requireStandardsEdition(collectedEdition).standards.find((each) => each.code === code)
   const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
   return {

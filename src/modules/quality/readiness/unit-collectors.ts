@@ -2,7 +2,12 @@
 import {pluckIds} from '#lib'
 import {buildAuditorStatuses} from '#modules/audit'
 import {addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type ConformanceCollector, type CollectorInput, classifyRequiredRecords, classifyConformance} from './collector.ts'
+import {
+  type CollectorInput,
+  type ConformanceCollector,
+  classifyConformance,
+  classifyRequiredRecords,
+} from './collector.ts'
 
 /** Whether something happened within this many months before the day; null when no rule gives the number. */
 const isWithinMonths = (on: Day | null | undefined, months: number | null, day: Day): boolean | null =>
@@ -18,12 +23,17 @@ const latestDateUntil = (days: readonly (Day | null)[], until: Day): Day | null 
 const charterInForce = ({conduct: {charters, day}}: CollectorInput) =>
   charters.filter(({approvedOn}) => approvedOn !== null && approvedOn <= day).slice(-1)
 
-const auditorsOn = ({conduct}: CollectorInput, day: Day) => buildAuditorStatuses(pluckIds(conduct.auditors), conduct.auditorRecords, day)
+const auditorsOn = ({conduct}: CollectorInput, day: Day) =>
+  buildAuditorStatuses(pluckIds(conduct.auditors), conduct.auditorRecords, day)
 
 export const unitCollectors = {
   charterApproved: (grounds) => classifyRequiredRecords('charter', charterInForce(grounds), () => true),
   charterPublished: (grounds) =>
-    classifyRequiredRecords('charter', charterInForce(grounds), ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day),
+    classifyRequiredRecords(
+      'charter',
+      charterInForce(grounds),
+      ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day,
+    ),
   charterReviewed: (grounds) => {
     const {conduct, numbers} = grounds
     return classifyRequiredRecords('charter', charterInForce(grounds), ({id, approvedOn}) => {
@@ -63,7 +73,6 @@ export const unitCollectors = {
   },
 } as const satisfies Record<string, ConformanceCollector>
 
-
 /** The plans of the fiscal years in the period. */
 function listApprovedPlans({conduct: {plans, from, day}}: CollectorInput) {
   const first = fiscalYearOf(from)
@@ -95,7 +104,11 @@ export const planCollectors = {
   procedures: ({conduct: {procedures}}) => classifyRequiredRecords('procedure', procedures, () => true),
   // A plan must be approved by the last day of the previous fiscal year, as the Ministry of Finance's rule requires.
   planInTime: (grounds) =>
-    classifyRequiredRecords('plan', listApprovedPlans(grounds), ({fiscalYear, approvedOn}) => (approvedOn ?? '9') < fiscalYearStart(fiscalYear)),
+    classifyRequiredRecords(
+      'plan',
+      listApprovedPlans(grounds),
+      ({fiscalYear, approvedOn}) => (approvedOn ?? '9') < fiscalYearStart(fiscalYear),
+    ),
   planFromRisk: (grounds) => {
     const {conduct, numbers} = grounds
     return classifyRequiredRecords('plan', listApprovedPlans(grounds), ({fiscalYear, approvedOn}) => {
@@ -105,10 +118,19 @@ export const planCollectors = {
     })
   },
   planPublished: (grounds) =>
-    classifyRequiredRecords('plan', listApprovedPlans(grounds), ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day),
+    classifyRequiredRecords(
+      'plan',
+      listApprovedPlans(grounds),
+      ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day,
+    ),
   daysPlanned: (grounds) =>
-    classifyRequiredRecords('planItem', listApprovedPlanItems(grounds), ({personDays, auditors}) => personDays > 0 && auditors !== '[]'),
-  budgetPlanned: (grounds) => classifyRequiredRecords('planItem', listApprovedPlanItems(grounds), ({budget}) => budget > 0),
+    classifyRequiredRecords(
+      'planItem',
+      listApprovedPlanItems(grounds),
+      ({personDays, auditors}) => personDays > 0 && auditors !== '[]',
+    ),
+  budgetPlanned: (grounds) =>
+    classifyRequiredRecords('planItem', listApprovedPlanItems(grounds), ({budget}) => budget > 0),
   // Only the plans of completed fiscal years are checked.
   planCarriedOut: (grounds) => {
     const {carriedOut, day} = grounds.conduct

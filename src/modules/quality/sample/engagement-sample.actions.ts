@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, newId, notFound, type Problem, pluckIds} from '#lib'
 import {completedEngagements, engagementsById} from '#modules/audit'
 import {invalidateAllAbilities} from '#services/accounts'
 import {field, type VersionedInput} from '#web'
@@ -7,13 +7,19 @@ import {optionalText} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {deleteSampledEngagements, sampledEngagements, listSampledEngagements, findEngagementSample, engagementSamples} from './engagement-sample.store.ts'
 import {
-  drawEngagements,
-  type PopulationMember,
-  drawNextEngagement,
-  populationHash,
+  deleteSampledEngagements,
+  engagementSamples,
+  findEngagementSample,
+  listSampledEngagements,
+  sampledEngagements,
+} from './engagement-sample.store.ts'
+import {
   buildEngagementPopulation,
+  drawEngagements,
+  drawNextEngagement,
+  type PopulationMember,
+  populationHash,
   readSamplePopulation,
   strataKinds,
 } from './engagement-sample.ts'
@@ -57,7 +63,10 @@ export async function drawAssessmentSample(tx: Tx, id: string, input: SamplePara
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
   if (before && reason === null) problems.push({field: 'reason', message: {key: 'form.required'}})
   if (problems.length > 0) throw invalid(problems)
-  const population = buildEngagementPopulation(await completedEngagements(tx.db, assessment.unitId, fromDay, toDay), strata)
+  const population = buildEngagementPopulation(
+    await completedEngagements(tx.db, assessment.unitId, fromDay, toDay),
+    strata,
+  )
   if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
   const seed = input.seed ?? newId()
   const drawn = drawEngagements(population, size, seed)
@@ -99,7 +108,8 @@ export async function replaceSampledEngagement(tx: Tx, id: string, sampledId: st
   if (input.dropped === 1) throw conflict('refusal.changed')
   const next = input.stratum === null ? null : await nextInStratum(tx, sample, input.stratum, all)
   if (input.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
-  if (next) await sampledEngagements.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
+  if (next)
+    await sampledEngagements.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
   await sampledEngagements.change(tx, input, {dropped: 1, reason}, 'sample-replaced', {
     unitId: assessment.unitId,
     before: {engagementId: input.engagementId},
@@ -144,7 +154,8 @@ export async function addSampledEngagement(
     throw invalidField('engagementId', 'form.choiceUnknown')
   if (engagement.state === 'cancelled') throw refused('cancelled')
   if (engagement.completedOn === null) throw refused('notCompleted')
-  if ((await listSampledEngagements(tx.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
+  if ((await listSampledEngagements(tx.db, id)).some((each) => each.engagementId === engagementId))
+    throw refused('sampledAlready')
   const row = {assessmentId: id, engagementId, reason, dropped: 0}
   await sampledEngagements.add(tx, row, 'sample-added', {unitId: assessment.unitId, reason})
   await invalidateAllAbilities(tx)

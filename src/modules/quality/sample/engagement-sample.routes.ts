@@ -2,15 +2,20 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {type CompletedEngagement, completedEngagements, engagementPath, engagementsById} from '#modules/audit'
 import {addYears, bangkokDay, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, pageHead, type Routes, getPageReader, show} from '#web'
+import {type Ctx, fact, field, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
 import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {loadExternalAssessment, assertAssessmentNotCompleted} from '../assessor/external-assessment-of.ts'
-import {addSampledEngagement, engagementSampleFields, drawAssessmentSample, replaceSampledEngagement} from './engagement-sample.actions.ts'
-import {listSampledEngagements, findEngagementSample} from './engagement-sample.store.ts'
+import {assertAssessmentNotCompleted, loadExternalAssessment} from '../assessor/load-external-assessment.ts'
+import {
+  addSampledEngagement,
+  drawAssessmentSample,
+  engagementSampleFields,
+  replaceSampledEngagement,
+} from './engagement-sample.actions.ts'
+import {findEngagementSample, listSampledEngagements} from './engagement-sample.store.ts'
 import {readSamplePopulation, samplePath} from './engagement-sample.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 

@@ -18,7 +18,10 @@ export const sampledEngagements = withEvents('sampledEngagement', {
 })
 
 /** The ids of the engagements that assessors look into, by assessment. */
-export async function mapSampledEngagementIds(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, string[]>> {
+export async function mapSampledEngagementIds(
+  db: Reader,
+  assessmentIds: readonly string[],
+): Promise<Map<string, string[]>> {
   if (assessmentIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('sampledEngagement')

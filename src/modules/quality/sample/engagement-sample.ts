@@ -17,7 +17,10 @@ export type PopulationMember = z.infer<typeof memberSchema>
 export const readSamplePopulation = frozenJsonReader('sample population', z.array(memberSchema))
 
 /** The population as it is stored, ordered by id. */
-export const buildEngagementPopulation = (completed: readonly CompletedEngagement[], strata: Strata): PopulationMember[] =>
+export const buildEngagementPopulation = (
+  completed: readonly CompletedEngagement[],
+  strata: Strata,
+): PopulationMember[] =>
   completed
     .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))
     .sort((a, b) => (a.id < b.id ? -1 : 1))
@@ -52,13 +55,22 @@ export function allocateSampleToStrata(counts: ReadonlyMap<string, number>, size
 }
 
 /** The engagements drawn, by stratum. */
-export function drawEngagements(population: readonly PopulationMember[], size: number, seed: string): PopulationMember[] {
+export function drawEngagements(
+  population: readonly PopulationMember[],
+  size: number,
+  seed: string,
+): PopulationMember[] {
   const strata = Map.groupBy(population, ({stratum}) => stratum)
   const shares = allocateSampleToStrata(new Map([...strata].map(([name, members]) => [name, members.length])), size)
   return [...shares].flatMap(([stratum, share]) => drawFromStratum(strata.get(stratum) ?? [], stratum, share, seed))
 }
 
-const drawFromStratum = (members: readonly PopulationMember[], stratum: string, size: number, seed: string): PopulationMember[] =>
+const drawFromStratum = (
+  members: readonly PopulationMember[],
+  stratum: string,
+  size: number,
+  seed: string,
+): PopulationMember[] =>
   size === 0
     ? []
     : drawSample({count: members.length, size, method: 'random', seed: `${seed}:${stratum}`}).flatMap(

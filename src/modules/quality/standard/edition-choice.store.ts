@@ -3,7 +3,7 @@ import {type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {RecordedByColumns} from '../assessment/tables.ts'
 import {parseBands} from './bands.ts'
-import {type StandardsEdition, findStandardsInForce} from './standard.ts'
+import {findStandardsInForce, type StandardsEdition} from './standard.ts'
 
 declare module '#core' {
   interface Database {

@@ -3,17 +3,16 @@ import {readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {z} from 'zod'
 import {
-  ruleAuthorities,
   CatalogueError,
   type CatalogueProblem,
-  ruleCertainties,
+  createProblemReporter,
   findClosestName,
   type ReportCatalogueProblem,
-  createProblemReporter,
   reportSchemaIssues,
+  ruleAuthorities,
+  ruleCertainties,
 } from '#core/rules'
 import {addDays, isDay} from '#thai'
-
 
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
@@ -143,7 +142,8 @@ function checkCrosswalk({file, report}: EditionContext, all: readonly EditionCon
   const codes = other ? codesOf(other.standards) : []
   for (const [at, {crosswalk = []}] of file.standards.entries())
     for (const [place, code] of crosswalk.entries())
-      if (other || file.crosswalkTo === null) checkCodeExists(code, codes, `standards[${at}].crosswalk[${place}]`, report)
+      if (other || file.crosswalkTo === null)
+        checkCodeExists(code, codes, `standards[${at}].crosswalk[${place}]`, report)
 }
 
 /** Checks that the office is assessed by only one edition on any day. */
@@ -163,7 +163,12 @@ function checkUniqueCodes(list: readonly {code: string}[], property: string, rep
     if (codes.indexOf(code) !== at) report(`${property}[${at}].code`, 'sameCode', {code})
 }
 
-function checkCodeExists(code: string, codes: readonly string[], property: string, report: ReportCatalogueProblem): void {
+function checkCodeExists(
+  code: string,
+  codes: readonly string[],
+  property: string,
+  report: ReportCatalogueProblem,
+): void {
   if (codes.includes(code)) return
   const meant = findClosestName(code, codes)
   report(property, meant ? 'unknownCodeNear' : 'unknownCode', meant ? {code, meant} : {code})

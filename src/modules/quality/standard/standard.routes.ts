@@ -1,14 +1,30 @@
-import {canSome, translateCitation, type Deps} from '#core'
+import {canSome, type Deps, translateCitation} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {requireOwnAuditUnit, listOwnAuditUnits} from '#modules/audit'
+import {listOwnAuditUnits, requireOwnAuditUnit} from '#modules/audit'
 import {formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {
+  type Ctx,
+  fact,
+  field,
+  formGroup,
+  getPageReader,
+  type PageReader,
+  parseQueryParams,
+  type Routes,
+  show,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
 import {parseBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
 import {readBands, readEditionChoice, readEditionInUse} from './edition-choice.store.ts'
-import {type StandardsEdition, listStandardsEditions, findStandardsEdition, standardPath, standardsPath} from './standard.ts'
+import {
+  findStandardsEdition,
+  listStandardsEditions,
+  type StandardsEdition,
+  standardPath,
+  standardsPath,
+} from './standard.ts'
 
 const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
 

@@ -29,7 +29,8 @@ export function listStandardsEditions(): readonly StandardsEdition[] {
 }
 
 /** The edition with this id, if there is one. */
-export const findStandardsEdition = (id: string): StandardsEdition | undefined => listStandardsEditions().find(({edition}) => edition === id)
+export const findStandardsEdition = (id: string): StandardsEdition | undefined =>
+  listStandardsEditions().find(({edition}) => edition === id)
 
 /** The edition that a record refers to. @throws Error when its file no longer exists */
 export function requireStandardsEdition(id: string): StandardsEdition {
@@ -42,7 +43,10 @@ export function requireStandardsEdition(id: string): StandardsEdition {
  * Finds the edition by which a unit is assessed on a date: the edition with the latest start date until then, as set in
  * its file or chosen by the unit. The first edition also applies to all earlier dates.
  */
-export function findStandardsInForce(day: Day, choices: readonly {edition: string; usedFrom: Day | null}[] = []): StandardsEdition {
+export function findStandardsInForce(
+  day: Day,
+  choices: readonly {edition: string; usedFrom: Day | null}[] = [],
+): StandardsEdition {
   const assessed = listStandardsEditions().filter(({use}) => use === 'assessment')
   const chosen = choices.flatMap(({edition, usedFrom}) =>
     usedFrom && findStandardsEdition(edition) ? [{edition, from: usedFrom}] : [],

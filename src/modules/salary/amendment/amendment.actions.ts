@@ -1,25 +1,38 @@
 // Corrects salary results through amending orders, including the results of later rounds that built on them. A line
 // stays in force until its amendment is issued.
 import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
-import {conflict, forbidden, pluckIds, invalid, invalidField} from '#lib'
+import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
-import {updateSalaryLines, listLineEditions, loadLineFigures, salaryLines, linesInOrders} from '../line/line.store.ts'
-import {type SalaryLineAnswers, parseLineAnswers, parseLineReasons} from '../line/line.ts'
+import {linesInOrders, listLineEditions, loadLineFigures, salaryLines, updateSalaryLines} from '../line/line.store.ts'
+import {parseLineAnswers, parseLineReasons, type SalaryLineAnswers} from '../line/line.ts'
 import {recordTypedScore} from '../line/typed-score.actions.ts'
 import {orderDrafter} from '../order/draft.actions.ts'
 import {isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, salariesBeingAmended} from '../order/pay.store.ts'
 import {arrearsCutoffDate} from '../order/pay-plan.ts'
-import {loadArrearsCalculator} from '../order/rework.ts'
-import {parsePoolTerms, calculatePoolTotals} from '../pool/pool.ts'
+import {loadArrearsCalculator} from '../order/recalculate.ts'
+import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
 import {ordersOfRound, salaryPools, salaryRoundEntity} from '../round/round.store.ts'
 import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {mayChangeResults, findOfficialsToRecheck, listRoundsWithOrders, outdatedLines, setAmendmentFlags} from './amendment.store.ts'
-import {changedResults, isReadyToAmend, needsAmending, type SalaryRuling, resultsToAmend, type ResultToAmend} from './amendment.ts'
+import {
+  findOfficialsToRecheck,
+  listRoundsWithOrders,
+  mayChangeResults,
+  outdatedLines,
+  setAmendmentFlags,
+} from './amendment.store.ts'
+import {
+  changedResults,
+  isReadyToAmend,
+  needsAmending,
+  type ResultToAmend,
+  resultsToAmend,
+  type SalaryRuling,
+} from './amendment.ts'
 import {syncSalaryNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
@@ -35,7 +48,9 @@ type AmendmentGrounds = {remark: string; funding: string | null}
  * @returns their ids
  */
 async function lockOrderedRounds(tx: Tx): Promise<string[]> {
-  const own = pluckIds((await listRoundsWithOrders(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
+  const own = pluckIds(
+    (await listRoundsWithOrders(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)),
+  )
   for (const id of own) await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   return own
 }
@@ -60,7 +75,13 @@ async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend
     parsePoolTerms(pool),
     law,
   )
-  return {results, pool, budget, used, needsFunding: used > budget && used > calculatePoolTotals(all, parsePoolTerms(pool), law).used}
+  return {
+    results,
+    pool,
+    budget,
+    used,
+    needsFunding: used > budget && used > calculatePoolTotals(all, parsePoolTerms(pool), law).used,
+  }
 }
 
 type AmendedPool = Awaited<ReturnType<typeof calculateAmendedBudget>>
@@ -77,7 +98,9 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
   const [{round}] = all as [ResultToAmend]
   const until = arrearsCutoffDate(tx.today)
   const terms = {budget, used, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
-  const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isSalaryOrderIssued(order) && order.kind === 'salary')
+  const issued = (await ordersOfRound(tx.db, round.id)).filter(
+    (order) => isSalaryOrderIssued(order) && order.kind === 'salary',
+  )
   const ofPool = issued.find((order) => parseIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
   const draft = await orderDrafter(tx, round)
   const owed = await loadArrearsCalculator(tx.db, round, all)
@@ -106,8 +129,15 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
  * Drafts amending orders for the results that are ready.
  * @returns the ids of the drafts, those of the earliest round first
  */
-async function draftAmendments(tx: Tx, deps: Deps, found: ResultToAmend[], {remark, funding}: AmendmentGrounds): Promise<string[]> {
-  const ready = found.filter(isReadyToAmend).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
+async function draftAmendments(
+  tx: Tx,
+  deps: Deps,
+  found: ResultToAmend[],
+  {remark, funding}: AmendmentGrounds,
+): Promise<string[]> {
+  const ready = found
+    .filter(isReadyToAmend)
+    .map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
   const byPool = await Array.fromAsync(Map.groupBy(ready, ({line}) => line.poolId).values(), (own) =>
     calculateAmendedBudget(tx, deps, own),
   )
@@ -131,7 +161,12 @@ async function draftAmendments(tx: Tx, deps: Deps, found: ResultToAmend[], {rema
  * result may be included.
  * @returns the id of the first draft
  */
-export async function amendSalaryResults(tx: Tx, deps: Deps, officialIds: string[], grounds: AmendmentGrounds): Promise<string> {
+export async function amendSalaryResults(
+  tx: Tx,
+  deps: Deps,
+  officialIds: string[],
+  grounds: AmendmentGrounds,
+): Promise<string> {
   const [first] = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds), grounds)
   if (!first) throw invalidField('people', 'salaryLine.problem.nothingToAmend')
   return first
@@ -158,7 +193,9 @@ export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable
   if (!result) throw invalidField('', 'salaryLine.problem.same')
   if (result.waitsFor) throw conflict('salaryLine.problem.beingAmended')
   if (result.line.verdict === 'unanswered')
-    throw invalid(parseLineReasons(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})))
+    throw invalid(
+      parseLineReasons(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})),
+    )
   if (result.lacksRate) throw invalidField('ownPercent', 'salaryLine.problem.noRate')
   return (await draftAmendments(tx, deps, found, input))[0] ?? ''
 }

@@ -72,7 +72,13 @@ export function linesNeverOrdered(db: Reader, roundId: string, officialIds: stri
  * The record types whose events trigger a recheck of salary results. Changes to positions, units and rules are found by
  * the nightly recheck.
  */
-export const salarySourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']
+export const salarySourceSubjects = [
+  ...leaveEventSubjects,
+  'OfficialEntry',
+  'Appraisal',
+  'AppraisalRound',
+  'SalaryTable',
+]
 
 /**
  * The event types that can change a result, for record types where only some events can. Applying an order is omitted,

@@ -4,9 +4,9 @@ import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
 import {linesOfPeople, linesOfRound} from '../line/line.store.ts'
 import {givesSpecialPay, type IssuedSalaryResult, issuedResults} from '../order/issued.ts'
-import {isOrderAbandoned, isSalaryOrderIssued, isOrderedByProvince} from '../order/order.ts'
+import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, type PlannedSalaries, salariesBeingAmended} from '../order/pay.store.ts'
-import {type RecalculatedResult, recalculateSalaryLines} from '../order/rework.ts'
+import {type RecalculatedResult, recalculateSalaryLines} from '../order/recalculate.ts'
 import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {listRoundsWithOrders} from './amendment.store.ts'
@@ -39,7 +39,13 @@ export function needsAmending({was, line, increase, steps, special, waitsFor, is
 
 type Query = {officialIds: string[] | null; rulings?: readonly SalaryRuling[]}
 
-async function findChangedInRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Query, planned: PlannedSalaries) {
+async function findChangedInRound(
+  deps: Deps,
+  db: Reader,
+  round: SalaryRoundTable,
+  query: Query,
+  planned: PlannedSalaries,
+) {
   const {officialIds, rulings = []} = query
   const all = await (officialIds ? linesOfPeople(db, round.id, officialIds) : linesOfRound(db, round.id))
   const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
@@ -48,9 +54,12 @@ async function findChangedInRound(deps: Deps, db: Reader, round: SalaryRoundTabl
   const orders = await ordersOfRound(db, round.id)
   const issued = await issuedResults(db, orders.filter(givesSpecialPay))
   const waiting = orders.filter(
-    (order) => !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
+    (order) =>
+      !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
   )
-  const waitsFor = new Map((await listSalaryOrderEntries(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]))
+  const waitsFor = new Map(
+    (await listSalaryOrderEntries(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]),
+  )
   const lines = currentLines.map((line) => ({...line, ...ruled.get(line.officialId)}))
   return (await recalculateSalaryLines(deps, db, round, lines, planned))
     .map(

@@ -4,19 +4,22 @@ import type {Deps, Reader, RecordedEvent, Tx} from '#core'
 import {pluckIds} from '#lib'
 import {type OrderTable, parseIncreaseTerms, updateDraftOrderBudget} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {loadLineFigures, linesInOrders} from '../line/line.store.ts'
-import {parsePoolTerms, calculatePoolTotals} from '../pool/pool.ts'
-import {ordersOfRound, listRoundPools, salaryRoundEntity, roundsOfOrders} from '../round/round.store.ts'
+import {linesInOrders, loadLineFigures} from '../line/line.store.ts'
+import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
+import {listRoundPools, ordersOfRound, roundsOfOrders, salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
-const isDraftAmendment = (order: OrderTable) => order.state === 'draft' && Boolean(parseIncreaseTerms(order)?.arrearsUntil)
+const isDraftAmendment = (order: OrderTable) =>
+  order.state === 'draft' && Boolean(parseIncreaseTerms(order)?.arrearsUntil)
 
 /** Returns the results of a pool as they will be once its draft amendments are issued. */
 async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
   const drafts = (await ordersOfRound(db, roundId)).filter(isDraftAmendment)
   const editions = await linesInOrders(db, ['', ...pluckIds(drafts)])
   const drafted = new Map(editions.map((line) => [line.officialId, line.id]))
-  return (await loadLineFigures(db, 'poolId', id)).filter((line) => (drafted.get(line.officialId) ?? line.id) === line.id)
+  return (await loadLineFigures(db, 'poolId', id)).filter(
+    (line) => (drafted.get(line.officialId) ?? line.id) === line.id,
+  )
 }
 
 /** Updates the budget that draft amendments print, after another order of their round was drafted or ended. */

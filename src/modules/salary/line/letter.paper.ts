@@ -1,19 +1,26 @@
 // The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
 import {type Deps, type Reader, translator} from '#core'
-import {formatPositionName, unitDirectory, formatOrderNumber} from '#modules/personnel'
-import {documentCell, type DocumentBlock, numericCell, findOfficeHolderOn, listEligibleSigners, textBlock} from '#services/approvals'
+import {formatOrderNumber, formatPositionName, unitDirectory} from '#modules/personnel'
+import {
+  type DocumentBlock,
+  documentCell,
+  findOfficeHolderOn,
+  listEligibleSigners,
+  numericCell,
+  textBlock,
+} from '#services/approvals'
 import {type EditableDocument, rewordedBody, shippedBody, toDocumentView} from '#services/documents'
 import {type Day, formatDay, fullName, isSameName} from '#thai'
 import {grievanceDays} from '../law.ts'
 import {arrearsTexts, type IssuedSalaryResult, issuedResults, loadOrderArrears} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.ts'
-import {salaryRoundDates, isEmployeeRound, roundName, roundPath} from '../round/round.ts'
+import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
+import {describeIncreaseCalculation} from './calculation-steps.ts'
 import {listRoundLineEditions, type NamedSalaryLine} from './line.store.ts'
 import {parseLineRecords} from './line.ts'
-import {describeIncreaseCalculation} from './working.ts'
 
 const t = translator('th')
 
@@ -24,7 +31,12 @@ const t = translator('th')
 function specialPayText(line: NamedSalaryLine, round: SalaryRoundTable, {special}: IssuedSalaryResult): string[] {
   if ((line.specialPay ?? 0) !== (special?.specialPay ?? 0)) return [t('salaryRound.paper.specialWaits')]
   if (!special?.specialPay) return []
-  return [t('salaryRound.paper.special', {number: formatOrderNumber(special.order) ?? '', day: salaryRoundDates(round).paidUntil})]
+  return [
+    t('salaryRound.paper.special', {
+      number: formatOrderNumber(special.order) ?? '',
+      day: salaryRoundDates(round).paidUntil,
+    }),
+  ]
 }
 
 const defaultWording = `
@@ -107,7 +119,13 @@ export const editableSalaryLetters: EditableDocument = {
  * Returns the governor as the letter's signer if the order's signer has left office by the letter's date. Otherwise
  * returns null, and the order's signer also signs the letter.
  */
-async function findReplacementSigner(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
+async function findReplacementSigner(
+  deps: Deps,
+  unitId: string,
+  signerName: string | null,
+  orderedOn: Day | null,
+  day: Day,
+) {
   const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
   const maySign = async (on: Day) =>
     (await listEligibleSigners(deps, deps.db, {...step, concernedUnits: 'any'}, on)).some(({name}) =>
@@ -167,7 +185,8 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   for (const result of results) {
     const {signerName, orderedOn, datedOn} = result
     const key = `${signerName} ${orderedOn} ${datedOn}`
-    if (!successors.has(key)) successors.set(key, await findReplacementSigner(deps, round.unitId, signerName, orderedOn, datedOn))
+    if (!successors.has(key))
+      successors.set(key, await findReplacementSigner(deps, round.unitId, signerName, orderedOn, datedOn))
     const {document, wording} = letterBody(round.unitId, result, days)
     const body = (await rewordedBody(db, wording, round.id, moment)) ?? document
     letters.push({

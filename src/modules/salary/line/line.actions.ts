@@ -3,14 +3,14 @@ import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {hasOtherRoleHolder} from '#services/accounts'
-import {noteSignature, getFormEntryDate} from '#services/from-paper'
+import {getFormEntryDate, noteSignature} from '#services/from-paper'
 import type {Day} from '#thai'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
 import {listRoundPools} from '../round/round.store.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {salaryLines} from './line.store.ts'
-import {type SalaryLineAnswers, parseLineAnswers, deriveLineColumns} from './line.ts'
+import {deriveLineColumns, parseLineAnswers, type SalaryLineAnswers} from './line.ts'
 import {recordTypedScore} from './typed-score.actions.ts'
 
 // No one may answer the questions about their own increase, unless they are the only person in HR. Without this
@@ -18,7 +18,10 @@ import {recordTypedScore} from './typed-score.actions.ts'
 
 type CallerContext = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
 
-export const mustAnswerOwnLine = async (asker: CallerContext, {officialId, unitId}: SalaryLineTable): Promise<boolean> =>
+export const mustAnswerOwnLine = async (
+  asker: CallerContext,
+  {officialId, unitId}: SalaryLineTable,
+): Promise<boolean> =>
   can(asker.ability, 'edit', 'SalaryLine', {unitId}) &&
   (await isOwnFile(asker, officialId)) &&
   !(await hasOtherRoleHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
@@ -77,7 +80,12 @@ export async function saveLineAnswers(
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await recordTypedScore(tx, deps, {...line, round}, answers)
   const {before, after} = answerChanges(parseLineAnswers(line), answers)
-  const changes = {...next, poolId, remark, ...deriveLineColumns(next, await loadEligibilityContext(deps, tx.db, round))}
+  const changes = {
+    ...next,
+    poolId,
+    remark,
+    ...deriveLineColumns(next, await loadEligibilityContext(deps, tx.db, round)),
+  }
   const changed = {...after, ...(poolId !== line.poolId && {poolId: pool.name})}
   await salaryLines.change(tx, line, changes, 'changed', {before, after: changed})
   if (isOwn) await requireSecondPersonCheck(tx, deps, line, changed)

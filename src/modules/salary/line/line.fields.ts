@@ -2,11 +2,11 @@
 import {z} from 'zod'
 import {field, type Input} from '#web'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredthsText, hundredPercent} from '../increase.ts'
+import {hundredPercent, hundredthsText} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type SalaryLineAnswers, parseLineAnswers, listAnswersAboveRecord, parseLineRecords} from './line.ts'
+import {listAnswersAboveRecord, parseLineAnswers, parseLineRecords, type SalaryLineAnswers} from './line.ts'
 
 const optional = {optional: true} as const
 
@@ -64,7 +64,10 @@ export function answerValues(line: SalaryLineTable) {
     return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
   }
   // A score that was answered before the appraisal had a result must not be sent back as a correction of that result.
-  const answers = {...parseLineAnswers(line), ...(parseLineRecords(line).score !== null && {firstScore: null, score: null})}
+  const answers = {
+    ...parseLineAnswers(line),
+    ...(parseLineRecords(line).score !== null && {firstScore: null, score: null}),
+  }
   return {...Object.fromEntries(Object.entries(answers).map(shown)), poolId: line.poolId}
 }
 

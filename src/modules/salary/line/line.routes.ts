@@ -1,37 +1,55 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {officialLeaveTotalPath, officialPath, orderPath, formatPositionName, unitDirectory, formatOrderNumber} from '#modules/personnel'
+import {
+  formatOrderNumber,
+  formatPositionName,
+  officialLeaveTotalPath,
+  officialPath,
+  orderPath,
+  unitDirectory,
+} from '#modules/personnel'
 import {showDocument, signerNote} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, pageHead, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {
+  type Ctx,
+  fact,
+  field,
+  formGroup,
+  getPageReader,
+  loadRecordPanels,
+  type PageReader,
+  pageHead,
+  type Routes,
+  show,
+} from '#web'
 import {amendSalaryLine} from '../amendment/amendment.actions.ts'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredthsText, type Increase, hundredPercent} from '../increase.ts'
+import {hundredPercent, hundredthsText, type Increase} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {isOrderedByProvince} from '../order/order.ts'
-import {recalculateSalaryLines} from '../order/rework.ts'
+import {recalculateSalaryLines} from '../order/recalculate.ts'
 import {increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
 import {assertSalaryRoundOpen} from '../round/round.actions.ts'
-import {ordersOfRound, listRoundPools, roundById} from '../round/round.store.ts'
+import {listRoundPools, ordersOfRound, roundById} from '../round/round.store.ts'
 import {
   amendmentsPath,
-  salaryRoundDates,
   isEmployeeRound,
-  salaryLinePath,
   poolPath,
   publicationPath,
   roundCrumbs,
   roundName,
+  salaryLinePath,
+  salaryRoundDates,
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
+import {describeIncreaseCalculation, reasonTexts, verdictBadge} from './calculation-steps.ts'
 import {amendmentWarnings, buildSalaryLetters} from './letter.paper.ts'
-import {saveLineAnswers, mustAnswerOwnLine} from './line.actions.ts'
-import {amendmentFields, answerFields, pickLineAnswers, answerValues, omittedAnswerFields} from './line.fields.ts'
-import {listLineEditions, type NamedSalaryLine, findNamedSalaryLine} from './line.store.ts'
+import {mustAnswerOwnLine, saveLineAnswers} from './line.actions.ts'
+import {amendmentFields, answerFields, answerValues, omittedAnswerFields, pickLineAnswers} from './line.fields.ts'
+import {findNamedSalaryLine, listLineEditions, type NamedSalaryLine} from './line.store.ts'
 import {parseLineAnswers, parseLineReasons, parseLineRecords, resolveLineFacts} from './line.ts'
 import {hasCorrectableScore, scoreQuestions} from './typed-score.actions.ts'
-import {reasonTexts, verdictBadge, describeIncreaseCalculation} from './working.ts'
 
 type LoadedLine = NamedSalaryLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
 

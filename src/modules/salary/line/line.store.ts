@@ -12,7 +12,7 @@ import {
 import {fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {salaryLinePath} from '../round/round.ts'
-import type {SalaryLineTable, EligibilityVerdict} from '../tables.ts'
+import type {EligibilityVerdict, SalaryLineTable} from '../tables.ts'
 
 export const selectLinesWithNames = (db: Reader) =>
   db
@@ -28,7 +28,12 @@ export const salaryLines = entity('salaryLine', {
   event: 'salary.salaryLine',
   own: ['version'],
   name: async (db, ids) =>
-    new Map((await selectLinesWithNames(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),
+    new Map(
+      (await selectLinesWithNames(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [
+        row.id,
+        fullName(row),
+      ]),
+    ),
   page: {label: 'salaryLine.one', messages: 'salaryLine', href: salaryLinePath},
   say: {ownPercent: hundredthsText},
   unlogged: [
@@ -38,7 +43,8 @@ export const salaryLines = entity('salaryLine', {
   ],
 })
 
-export const findNamedSalaryLine = (db: Reader, id: string) => selectLinesWithNames(db).where('salaryLine.id', '=', id).executeTakeFirst()
+export const findNamedSalaryLine = (db: Reader, id: string) =>
+  selectLinesWithNames(db).where('salaryLine.id', '=', id).executeTakeFirst()
 
 const activeStates = ['open', 'drafted', 'ordered'] as const
 
@@ -55,7 +61,9 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<NamedSalaryLi
 
 /** Lists these officials' lines in a round, oldest edition first, excluding replaced and dropped lines. */
 export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedSalaryLine[]> {
-  const ofRound = selectLinesWithNames(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', activeStates)
+  const ofRound = selectLinesWithNames(db)
+    .where('salaryLine.roundId', '=', roundId)
+    .where('salaryLine.state', 'in', activeStates)
   const rows: NamedSalaryLine[] = await readInBatches(new Set(officialIds), (batch) =>
     ofRound.where('salaryLine.officialId', 'in', batch),
   )

@@ -4,9 +4,9 @@
 import type {Evaluation, Facts} from '#core/rules'
 import {readJson} from '#lib'
 import type {HalfYearLeave} from '#modules/personnel'
-import {type Band, salaryRoundDates, parseRoundGrades, isEmployeeRound} from '../round/round.ts'
-import {type SalaryBases, findSalaryBase} from '../table/salary-table.ts'
-import type {SalaryLineTable, SalaryRoundTable, EligibilityVerdict} from '../tables.ts'
+import {type Band, isEmployeeRound, parseRoundGrades, salaryRoundDates} from '../round/round.ts'
+import {findSalaryBase, type SalaryBases} from '../table/salary-table.ts'
+import type {EligibilityVerdict, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 
 /** The facts that the eligibility conditions need. Null means 'not recorded'. The score is in hundredths. */
 type EligibilityFacts = {
@@ -64,7 +64,8 @@ export const parseLineReasons = ({reasons}: Pick<SalaryLineTable, 'reasons'>): s
 const findGrade = (score: number | null, bands: readonly Band[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
 
-const halfYearScores = ({firstScore = null, score = null}: SalaryLineAnswers) => [firstScore, score].filter((each) => each !== null)
+const halfYearScores = ({firstScore = null, score = null}: SalaryLineAnswers) =>
+  [firstScore, score].filter((each) => each !== null)
 
 export function meanScore(answers: SalaryLineAnswers): number | null {
   const halves = halfYearScores(answers)
@@ -75,7 +76,10 @@ export function meanScore(answers: SalaryLineAnswers): number | null {
  * Lists the leave and absence figures for which HR's answer exceeds the record. One late leave form, or a statement
  * that the record is complete, must not silently replace HR's higher figure.
  */
-export const listAnswersAboveRecord = (recorded: RecordedLineFacts, answers: SalaryLineAnswers): (keyof SalaryLineAnswers)[] =>
+export const listAnswersAboveRecord = (
+  recorded: RecordedLineFacts,
+  answers: SalaryLineAnswers,
+): (keyof SalaryLineAnswers)[] =>
   (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
     (name) => (answers[name] ?? 0) > (recorded[name] ?? Infinity),
   )
@@ -84,7 +88,10 @@ export const listAnswersAboveRecord = (recorded: RecordedLineFacts, answers: Sal
  * Merges the facts of a line. A record takes precedence over HR's answer, and an answer over HR's declaration for the
  * whole round. The exception is an answer of `isHere: false`, which always applies.
  */
-export function resolveLineFacts(line: StoredFacts, round: SalaryRoundTable): RecordedLineFacts & {halfYearsScored: number | null} {
+export function resolveLineFacts(
+  line: StoredFacts,
+  round: SalaryRoundTable,
+): RecordedLineFacts & {halfYearsScored: number | null} {
   const recorded = parseLineRecords(line)
   const answers = parseLineAnswers(line)
   const known = <Name extends keyof EligibilityFacts>(name: Name) => recorded[name] ?? answers[name] ?? null
@@ -190,7 +197,11 @@ function withLaterLeave(now: ReturnType<typeof resolveLineFacts>) {
   return worst
 }
 
-function decideVerdict(now: ReturnType<typeof resolveLineFacts>, judging: EligibilityContext, line: StoredFacts): [EligibilityVerdict, string[]] {
+function decideVerdict(
+  now: ReturnType<typeof resolveLineFacts>,
+  judging: EligibilityContext,
+  line: StoredFacts,
+): [EligibilityVerdict, string[]] {
   if (now.isHere === false) return ['elsewhere', []]
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
   if (gaps.length === 0 && now.ends === 'left') return ['left', []]

@@ -4,21 +4,21 @@ import {pluckIds} from '#lib'
 import {loadAppraisalRoundsEndingOn, loadScoresForSalaryIncrease} from '#modules/performance'
 import {
   atWork,
-  mapUnitsToDepartments,
   governorPower,
   type HalfYearLeave,
   isGroup,
-  loadHalfYearLeave,
   leftService,
+  loadHalfYearLeave,
+  mapUnitsToDepartments,
   servesElsewhere,
   suspended,
 } from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 import type {PlannedSalaries} from '../order/pay.store.ts'
 import {findRowValidOn} from '../order/pay-plan.ts'
-import {salaryRoundDates, isEmployeeRound, type RoundKey} from '../round/round.ts'
+import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
 import {daysInAMonth, type RecordedLineFacts} from './line.ts'
-import {maxIdsInFilter, type SalaryRegister, readSalaryRegister} from './register.store.ts'
+import {maxIdsInFilter, readSalaryRegister, type SalaryRegister} from './register.store.ts'
 
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
@@ -57,7 +57,9 @@ type Round = RoundKey & {unitId: string}
 type Person = SalaryRegister['people'][number]
 
 const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRegister, day: Day) =>
-  enteredOn <= day && (retiresOn === null || retiresOn > day) && findRowValidOn(statuses.get(id), day)?.status !== leftService
+  enteredOn <= day &&
+  (retiresOn === null || retiresOn > day) &&
+  findRowValidOn(statuses.get(id), day)?.status !== leftService
 
 /**
  * Returns an official's posting, department, administration and paying office on a date. An entry in the personnel file
@@ -79,7 +81,12 @@ function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRegiste
 }
 
 /** Reads the facts and the pool name of everyone who was in service in the province on the payroll date. */
-export async function readRoundRecords(db: Reader, round: Round, officialIds: string[] | null = null, planned?: PlannedSalaries) {
+export async function readRoundRecords(
+  db: Reader,
+  round: Round,
+  officialIds: string[] | null = null,
+  planned?: PlannedSalaries,
+) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
   const days = salaryRoundDates(round)
   const register = await readSalaryRegister(db, {provinceId, staffKind, officialIds, until: effectiveOn})
@@ -94,7 +101,9 @@ export async function readRoundRecords(db: Reader, round: Round, officialIds: st
   // The office that employed an official on the payroll date funds the increase, wherever the official serves when it
   // takes effect.
   const elsewhere = new Set(
-    pluckIds(register.people).filter((id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere),
+    pluckIds(register.people).filter(
+      (id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere,
+    ),
   )
   const people = register.people.flatMap((person) => {
     const {posting, department} = findAffiliation(person, register, days.frozenOn)
@@ -102,7 +111,11 @@ export async function readRoundRecords(db: Reader, round: Round, officialIds: st
     return isIn && !elsewhere.has(person.id) ? {...person, unitId: posting.unitId, department} : []
   })
   const appraisals = await loadAppraisalRoundsEndingOn(db, provinceId, staffKind, days.to)
-  const scores = await loadScoresForSalaryIncrease(db, appraisals.ids, people.length <= maxIdsInFilter ? pluckIds(people) : null)
+  const scores = await loadScoresForSalaryIncrease(
+    db,
+    appraisals.ids,
+    people.length <= maxIdsInFilter ? pluckIds(people) : null,
+  )
   const leave = isEmployeeRound(round) ? new Map<string, HalfYearLeave>() : await loadHalfYearLeave(db, people, days)
   // An official with no recorded department joins the pool of their colleagues, or else a pool named after their
   // office.
@@ -157,7 +170,12 @@ function postAndPay(person: Person & {unitId: string}, register: SalaryRegister,
   }
 }
 
-function calculateServiceFacts(person: Person, register: SalaryRegister, round: Round, leave: HalfYearLeave | undefined) {
+function calculateServiceFacts(
+  person: Person,
+  register: SalaryRegister,
+  round: Round,
+  leave: HalfYearLeave | undefined,
+) {
   const {id, enteredOn, absentSince, absenceExcused} = person
   const {from, to} = salaryRoundDates(round)
   const months = monthsByStatus(register.statuses.get(id) ?? [], atWork, {

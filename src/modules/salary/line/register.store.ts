@@ -22,7 +22,9 @@ export async function readSalaryRegister(db: Reader, {provinceId, staffKind, off
   const people = db
     .selectFrom('official')
     .$if(officialIds === null, (query) => query.where('personnelType', '=', staffKind))
-    .$if(officialIds !== null && officialIds.length <= maxIdsInFilter, (query) => query.where('id', 'in', officialIds ?? []))
+    .$if(officialIds !== null && officialIds.length <= maxIdsInFilter, (query) =>
+      query.where('id', 'in', officialIds ?? []),
+    )
   const dated = <Table extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(
     table: Table,
   ) =>
@@ -53,9 +55,10 @@ export async function readSalaryRegister(db: Reader, {provinceId, staffKind, off
     postings: byOfficial(postings),
     salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
     statuses: byOfficial(
-      [...statuses.map((row) => ({...row, status: resolveOfficialStatus(row)})), ...(await listPendingOrderedDepartures(db, until))].sort(
-        (one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? ''),
-      ),
+      [
+        ...statuses.map((row) => ({...row, status: resolveOfficialStatus(row)})),
+        ...(await listPendingOrderedDepartures(db, until)),
+      ].sort((one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? '')),
     ),
     entries: byOfficial(entries.map((row) => ({...row, details: readJson<Record<string, string>>(row.details)}))),
     posts: new Map(posts.map((post) => [post.id, post])),

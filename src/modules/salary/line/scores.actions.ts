@@ -3,28 +3,51 @@
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {loadAppraisalRoundsEndingOn, prepareRoundsForScoreImport, listScoreScaleWarnings, loadScoresForSalaryIncrease} from '#modules/performance'
+import {
+  listScoreScaleWarnings,
+  loadAppraisalRoundsEndingOn,
+  loadScoresForSalaryIncrease,
+  prepareRoundsForScoreImport,
+} from '#modules/performance'
 import {listOfficialIdsAndNames, nameInRow, officialFinder} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
-import {type ImportParameters, type RowCheckResult, countRowNotes, type ImportHandler, addRowNote, readAllRowsOrReject} from '#services/imports'
+import {
+  addRowNote,
+  countRowNotes,
+  type ImportHandler,
+  type ImportParameters,
+  type RowCheckResult,
+  readAllRowsOrReject,
+} from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
 import {hundredthsText} from '../increase.ts'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {assertSalaryRoundOpen, lockOpenSalaryRound} from '../round/round.actions.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
-import {salaryRoundDates, parseRoundGrades, roundPath} from '../round/round.ts'
+import {parseRoundGrades, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
-import {listRoundLineEditions, updateSalaryLines, salaryLines} from './line.store.ts'
-import {type SalaryLineAnswers, parseLineAnswers, deriveLineColumns, meanScore, parseLineRecords, resolveLineFacts} from './line.ts'
+import {listRoundLineEditions, salaryLines, updateSalaryLines} from './line.store.ts'
+import {
+  deriveLineColumns,
+  meanScore,
+  parseLineAnswers,
+  parseLineRecords,
+  resolveLineFacts,
+  type SalaryLineAnswers,
+} from './line.ts'
 import {scoresForm} from './scores.ts'
 import {isCompleteScore, replacesFormMessage} from './typed-score.actions.ts'
 
 const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
 
-export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', doneOn}: ImportParameters): Promise<ImportHandler> {
+export async function scoresIntake(
+  deps: Deps,
+  {ability}: Caller,
+  {id = '', doneOn}: ImportParameters,
+): Promise<ImportHandler> {
   const round = await salaryRoundEntity.require(deps.db, ability, id, 'edit')
   assertSalaryRoundOpen(round)
   return {
@@ -60,7 +83,9 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, 
   const {ids} = await loadAppraisalRoundsEndingOn(tx.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const appraisal = await prepareRoundsForScoreImport(tx, deps, ids)
   const released = await loadScoresForSalaryIncrease(tx.db, ids)
-  const own = (await listOfficialIdsAndNames(tx.db, [...byOfficial.keys()])).filter((each) => isSamePerson(each, tx.actor))
+  const own = (await listOfficialIdsAndNames(tx.db, [...byOfficial.keys()])).filter((each) =>
+    isSamePerson(each, tx.actor),
+  )
   const seen = new Set<string>()
   let hasOwn = false
   const rows = await readAllRowsOrReject<Row>(table, scoresForm(round).columns, async (values, {place}) => {
@@ -88,7 +113,10 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, 
     const onForm = released.has(who) ? null : appraisal.scoreOnForm(who)
     const replaced = score === null || onForm === null ? [] : [replacesFormMessage(onForm, score)]
     const remarks = checked.data?.result === undefined ? explainUnrecordedScore(appraisal, who, score) : replaced
-    return {...checked, noted: [listScoreScaleWarnings(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat()}
+    return {
+      ...checked,
+      noted: [listScoreScaleWarnings(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat(),
+    }
   })
   await appraisal.record(
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
@@ -117,7 +145,12 @@ function explainUnrecordedScore(
   return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
 }
 
-function checkRow(line: SalaryLineTable, scores: SalaryLineAnswers, released: number | null, isResult: boolean): RowCheckResult<Row> {
+function checkRow(
+  line: SalaryLineTable,
+  scores: SalaryLineAnswers,
+  released: number | null,
+  isResult: boolean,
+): RowCheckResult<Row> {
   const answers = parseLineAnswers(line)
   const score = meanScore(scores)
   if (released !== null && (score ?? released) === released) return {known: true, data: {line, answers}}

@@ -1,8 +1,8 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
-import {type Column, type TableForm, buildPeriodImportTarget} from '#lib/tables'
+import {buildPeriodImportTarget, type Column, type TableForm} from '#lib/tables'
 import {gradeColumn, scoreColumn} from '#modules/performance'
 import {personColumns} from '#modules/personnel'
-import {salaryRoundDates, isEmployeeRound, type RoundKey} from '../round/round.ts'
+import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
 
 export const maxSalaryScoreRows = 10_000
 

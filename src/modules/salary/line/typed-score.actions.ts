@@ -1,18 +1,25 @@
 // A score that is typed for one person becomes the result of the appraisal round, as a score from a workbook does.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {invalidField, type Message} from '#lib'
-import {loadAppraisalRoundsEndingOn, prepareRoundsForScoreImport, findReplaceableScore, loadScoresForSalaryIncrease} from '#modules/performance'
+import {
+  findReplaceableScore,
+  loadAppraisalRoundsEndingOn,
+  loadScoresForSalaryIncrease,
+  prepareRoundsForScoreImport,
+} from '#modules/performance'
 import {hundredthsText} from '../increase.ts'
-import {salaryRoundDates, isEmployeeRound} from '../round/round.ts'
+import {isEmployeeRound, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type SalaryLineAnswers, parseLineAnswers, meanScore, parseLineRecords} from './line.ts'
+import {meanScore, parseLineAnswers, parseLineRecords, type SalaryLineAnswers} from './line.ts'
 
 const appraisalIdsOf = async (db: Reader, round: SalaryRoundTable) =>
   (await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)).ids
 
 /** Whether the answers contain a complete score. A government employee needs the scores of both half-years. */
-export const isCompleteScore = ({firstScore = null, score = null}: SalaryLineAnswers, round: SalaryRoundTable): boolean =>
-  score !== null && (firstScore !== null || !isEmployeeRound(round))
+export const isCompleteScore = (
+  {firstScore = null, score = null}: SalaryLineAnswers,
+  round: SalaryRoundTable,
+): boolean => score !== null && (firstScore !== null || !isEmployeeRound(round))
 
 /** Returns the typed score, unless it only repeats the answers that the line already has. */
 function newScore(line: SalaryLineTable, typed: SalaryLineAnswers): number | null {

@@ -3,7 +3,7 @@ import {type Ability, can, type Reader} from '#core'
 import {fullName} from '#thai'
 import {currentLinesOfOrder} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
-import {salaryLinePath, poolPath} from '../round/round.ts'
+import {poolPath, salaryLinePath} from '../round/round.ts'
 
 const maxListedPeople = 20
 

@@ -1,7 +1,12 @@
 // Drafts salary orders. Each department gets its own order, so that no department learns another's pay.
 import {type Tx, translator} from '#core'
 import {invalid} from '#lib'
-import {loadUnitDirectoryOnDate, draftSalaryIncreaseOrder, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
+import {
+  draftSalaryIncreaseOrder,
+  type IncreaseFigures,
+  type IncreaseOrder,
+  loadUnitDirectoryOnDate,
+} from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
 import {parseLineRecords} from '../line/line.ts'
 import {isEmployeeRound} from '../round/round.ts'
@@ -38,7 +43,13 @@ export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
     const {line: first} = results[0] as SalaryResult
     const isSpecial = kind === 'special-pay'
     const effectiveOn = increaseEffectiveDate(round, first)
-    const purpose = isSpecial ? 'special' : isEmployeeRound(round) ? 'employees' : first.retires ? 'retiring' : 'increase'
+    const purpose = isSpecial
+      ? 'special'
+      : isEmployeeRound(round)
+        ? 'employees'
+        : first.retires
+          ? 'retiring'
+          : 'increase'
     const what = t(`salaryRound.order.${purpose}`, {day: formatDay(effectiveOn, 'th', 'long')})
     const lines = [...Map.groupBy(results, agencyOf).values()].flat().map((result) => ({
       officialId: result.line.officialId,

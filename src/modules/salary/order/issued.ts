@@ -3,20 +3,20 @@
 import {type Reader, translator} from '#core'
 import {
   arrearsText,
-  type MonthAmount,
   formatMonthlyArrears,
+  formatOrderNumber,
+  type MonthAmount,
   type OrderTable,
   parseIncreaseTerms,
   sumMonthlyAmounts,
-  formatOrderNumber,
 } from '#modules/personnel'
 import type {Day} from '#thai'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {isSalaryOrderIssued} from './order.ts'
-import {listSalaryOrderEntries, loadPayrollStatus, loadPayRows} from './pay.store.ts'
-import {arrearsCutoffDate, prorateByMonth, payChangeByOrderLine} from './pay-plan.ts'
-import {type PayerUpdate, parseSentOrderIds} from './payer-news.ts'
+import {listSalaryOrderEntries, loadPayRows, loadPayrollStatus} from './pay.store.ts'
+import {arrearsCutoffDate, payChangeByOrderLine, prorateByMonth} from './pay-plan.ts'
+import {type PayerUpdate, parseSentOrderIds} from './payer-updates.ts'
 
 const t = translator('th')
 
@@ -29,7 +29,9 @@ export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boo
 
 export async function issuedResults(db: Reader, orders: readonly OrderTable[], officialId?: string) {
   const issued = new Map(
-    orders.filter((order) => isSalaryOrderIssued(order) || order.state === 'cancelled').map((order) => [order.id, order]),
+    orders
+      .filter((order) => isSalaryOrderIssued(order) || order.state === 'cancelled')
+      .map((order) => [order.id, order]),
   )
   const lines = (await listSalaryOrderEntries(db, [...issued.values()], officialId)).map((line) => ({
     ...line,
@@ -117,9 +119,15 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
 type OrderArrears = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
 
 export function arrearsTexts({order, months, arrearsBefore}: OrderArrears): string[] {
-  const values = {number: formatOrderNumber(order) ?? '', total: arrearsText(sumMonthlyAmounts(months)), months: formatMonthlyArrears(months)}
+  const values = {
+    number: formatOrderNumber(order) ?? '',
+    total: arrearsText(sumMonthlyAmounts(months)),
+    months: formatMonthlyArrears(months),
+  }
   return [
     ...(months.length > 0 ? [t('salaryRound.paper.arrears', values)] : []),
-    ...(arrearsBefore.length > 0 ? [t('salaryRound.paper.arrearsBefore', {months: formatMonthlyArrears(arrearsBefore)})] : []),
+    ...(arrearsBefore.length > 0
+      ? [t('salaryRound.paper.arrearsBefore', {months: formatMonthlyArrears(arrearsBefore)})]
+      : []),
   ]
 }

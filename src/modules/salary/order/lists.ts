@@ -3,7 +3,7 @@
 
 import {type Deps, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import {formatPositionLevel, readableNationalId, sumMonthlyAmounts, formatOrderNumber} from '#modules/personnel'
+import {formatOrderNumber, formatPositionLevel, readableNationalId, sumMonthlyAmounts} from '#modules/personnel'
 import type {Sheet} from '#services/lists'
 import {addDays, fullName} from '#thai'
 import type {Increase} from '../increase.ts'
@@ -11,13 +11,13 @@ import {loadSalaryLaw} from '../law.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {resolveLineFacts} from '../line/line.ts'
 import {increaseAtPercent, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
-import {ordersOfRound, listRoundPools} from '../round/round.store.ts'
-import {salaryRoundDates, roundName} from '../round/round.ts'
+import {listRoundPools, ordersOfRound} from '../round/round.store.ts'
+import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {arrearsTexts, issuedResults, loadOrderArrears} from './issued.ts'
-import {isOrderedByProvince, formatLineRemark} from './order.ts'
+import {formatLineRemark, isOrderedByProvince} from './order.ts'
 import {findNextSalary} from './pay-plan.ts'
-import {listPayerUpdates, parseSentOrderIds} from './payer-news.ts'
+import {listPayerUpdates, parseSentOrderIds} from './payer-updates.ts'
 
 /** The workbooks are in Thai for every user, because other offices and programs read them. */
 const t = translator('th')
@@ -33,14 +33,18 @@ const decimal = (hundredths: number | null) => (hundredths === null ? null : hun
 
 async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: string | undefined, forPayer: boolean) {
   const law = await loadSalaryLaw(deps, deps.db, round)
-  const pools = new Map((await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolTerms(pool)}]))
+  const pools = new Map(
+    (await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolTerms(pool)}]),
+  )
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
   const issuedTo = await issuedResults(deps.db, [...orders.values()])
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // Once any order has been issued, only issued results are exported.
   const isOut = forPayer || round.orderedOn !== null
   const shown = all.filter((line) =>
-    isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedByProvince(line),
+    isOut
+      ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0)
+      : isOrderedByProvince(line),
   )
   const {unsent, exitOf, rows} = await loadOrderArrears(
     deps.db,
@@ -132,8 +136,10 @@ const buildColumns = ({keys}: Deps) =>
           ? formatOrderNumber(special.order)
           : null,
     specialUntil: ({round, specialPay}) => (specialPay > 0 ? {date: salaryRoundDates(round).paidUntil} : null),
-    backPay: ({unsent}) => decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
-    arrears: ({unsent}) => decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
+    backPay: ({unsent}) =>
+      decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
+    arrears: ({unsent}) =>
+      decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
     arrearsByMonth: ({unsent}) => unsent.flatMap(arrearsTexts).join(' ') || null,
   }) satisfies Record<string, (row: Row) => WrittenCell>
 

@@ -7,10 +7,10 @@ import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {countUnsentLetters} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
-import {salaryRoundDates, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {publicationPath, roundCrumbs, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
+import {assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './notification.actions.ts'
 import {salaryPublication} from './publication.paper.ts'
-import {assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './telling.actions.ts'
 
 const optional = {optional: true} as const
 const dateFields = ['publishedOn', 'letterSentOn', 'sentToPayerOn'] as const

@@ -6,20 +6,26 @@ import {draftCallout, originalFields, showIssuedDocument, showWithSignedCopies, 
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {amendmentWarnings, editableSalaryLetters, buildSalaryLetters} from '../line/letter.paper.ts'
+import {amendmentWarnings, buildSalaryLetters, editableSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {issuedLetters, linesOfRound, distinctOrderDates} from '../line/line.store.ts'
+import {distinctOrderDates, issuedLetters, linesOfRound} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
 import {assertSalaryRoundOpen, recordScreening} from '../round/round.actions.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
 import {isEmployeeRound, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {roundSheet} from './lists.ts'
+import {
+  assertPayerListAvailable,
+  assertRoundOrdered,
+  publishRates,
+  recordSalaryLettersSent,
+  recordSentToPayer,
+} from './notification.actions.ts'
 import {notificationRoutes} from './notification.routes.ts'
 import {salaryPublication} from './publication.paper.ts'
 import {salaryRounds} from './salary-rounds.ts'
 import {reopenRound, settleRound} from './settle.actions.ts'
-import {assertPayerListAvailable, assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './telling.actions.ts'
 
 const roundRoute = roundPath(':id')
 
@@ -115,7 +121,9 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
   const ordered = (await linesOfRound(deps.db, round.id)).filter(
     ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
   )
-  await recordReadAccess(deps, caller, async (tx) => salaryRoundEntity.tell(tx, round, 'printed', {after: {count: ordered.length}}))
+  await recordReadAccess(deps, caller, async (tx) =>
+    salaryRoundEntity.tell(tx, round, 'printed', {after: {count: ordered.length}}),
+  )
   const model = {...(await buildSalaryLetters(deps, round, ordered)), back: roundPath(round.id)}
   const notes = amendmentWarnings(ordered).map((warning) => signerNote(translatorFor(ctx), warning))
   await showWithSignedCopies(ctx, deps, editableSalaryLetters, round.id, {view: 'salary/letters', model, notes})

@@ -89,4 +89,5 @@ export const isOrderedByProvince = ({verdict}: Pick<SalaryLineTable, 'verdict'>)
 
 export const isSalaryOrderIssued = ({state}: {state: string}): boolean => state === 'in-force' || state === 'applied'
 
-export const isOrderAbandoned = ({state}: {state: string}): boolean => ['discarded', 'rejected', 'cancelled'].includes(state)
+export const isOrderAbandoned = ({state}: {state: string}): boolean =>
+  ['discarded', 'rejected', 'cancelled'].includes(state)

@@ -1,7 +1,13 @@
 // What files and orders say about the pay of a round's people.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
-import {parseIncreaseFigures, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
+import {
+  type IncreaseFigures,
+  leftService,
+  parseIncreaseFigures,
+  salariesWithSource,
+  suspended,
+} from '#modules/personnel'
 import type {Day} from '#thai'
 import {findRowValidOn} from './pay-plan.ts'
 

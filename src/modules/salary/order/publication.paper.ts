@@ -1,9 +1,9 @@
 // The public announcement of a round's percentages. It contains no amounts, and names only the top-rated officials whom
 // no appraisal round announces.
 import {type Reader, translator} from '#core'
-import {loadAppraisalRoundsEndingOn, listAppraisedOfficialIds, publishedGrades} from '#modules/performance'
+import {listAppraisedOfficialIds, loadAppraisalRoundsEndingOn, publishedGrades} from '#modules/performance'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {documentCell, type DocumentBlock, numericCell, findOfficeHolderOn, textBlock} from '#services/approvals'
+import {type DocumentBlock, documentCell, findOfficeHolderOn, numericCell, textBlock} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, toDocumentView, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay, fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
@@ -11,7 +11,7 @@ import {linesOfRound} from '../line/line.store.ts'
 import {parseLineRecords} from '../line/line.ts'
 import {parsePoolTerms} from '../pool/pool.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
-import {salaryRoundDates, parseRoundGrades, isEmployeeRound, publicationPath} from '../round/round.ts'
+import {isEmployeeRound, parseRoundGrades, publicationPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
@@ -24,7 +24,9 @@ async function topNames(db: Reader, round: SalaryRoundTable) {
   const ordered = (await linesOfRound(db, round.id)).filter((line) => line.state === 'ordered' || line.edition === 1)
   return publishedGrades.flatMap((grade) =>
     ordered
-      .filter((line) => line.grade === grade && parseLineRecords(line).score === null && !appraised.has(line.officialId))
+      .filter(
+        (line) => line.grade === grade && parseLineRecords(line).score === null && !appraised.has(line.officialId),
+      )
       .map((line) => ({grade, name: fullName(line), post: parseLineRecords(line).positionTitle})),
   )
 }
@@ -70,14 +72,24 @@ export const salaryPublication: DocumentTemplate = {
     const pay = isEmployeeRound(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
     const roundName = `การเลื่อน${pay} ณ วันที่ ${formatDay(round.effectiveOn, 'th', 'long')}`
     const title = t('salaryRound.paper.publication', {round: roundName})
-    const governor = await findOfficeHolderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
+    const governor = await findOfficeHolderOn(
+      deps,
+      db,
+      'governor',
+      round.unitId,
+      round.publishedOn ?? deps.clock.today(),
+    )
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
     const names = await topNames(db, round)
     const table: DocumentBlock = {
       kind: 'table',
       head: [documentCell('ส่วนราชการ'), documentCell('ประเภท'), ...grades.map(numericCell)],
-      rows: rows.map(({pool, type = '', percents}) => [documentCell(pool), documentCell(type), ...percents.map(numericCell)]),
+      rows: rows.map(({pool, type = '', percents}) => [
+        documentCell(pool),
+        documentCell(type),
+        ...percents.map(numericCell),
+      ]),
     }
     const {document, wording} = shippedBody({
       kind: 'salary-percentages',

@@ -1,14 +1,14 @@
 // The salary round operations that the personnel module calls for its orders, such as detecting and redrafting outdated
 // orders.
 import {type Deps, type Reader, translator} from '#core'
-import {createObjectCache, pluckIds, type Message} from '#lib'
+import {createObjectCache, type Message, pluckIds} from '#lib'
 import {
-  type IncreaseFigures,
   formatMonthlyArrears,
-  type OrderTable,
-  listPendingOrderedDepartures,
-  parseIncreaseTerms,
   formatPositionName,
+  type IncreaseFigures,
+  listPendingOrderedDepartures,
+  type OrderTable,
+  parseIncreaseTerms,
   type SalaryRounds,
 } from '#modules/personnel'
 import {fullName} from '#thai'
@@ -17,16 +17,21 @@ import {selectLinesToAmend} from '../amendment/amendment.store.ts'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import {linesOfPeople} from '../line/line.store.ts'
 import {parseLineRecords} from '../line/line.ts'
-import {formatChangedLineValues, describeLineDifferences} from '../round/changes.page.ts'
-import {countEventsSinceRoundBegan, earlierRound, ordersOfRound, roundById, statesOfOrders} from '../round/round.store.ts'
-import {salaryRoundDates, roundName} from '../round/round.ts'
+import {describeLineDifferences, formatChangedLineValues} from '../round/changes.page.ts'
+import {
+  countEventsSinceRoundBegan,
+  earlierRound,
+  ordersOfRound,
+  roundById,
+  statesOfOrders,
+} from '../round/round.store.ts'
+import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {amendmentLinks} from './amendment-links.ts'
 import {figuresOfResult, isOrderAbandoned, isSalaryOrderIssued, screeningText} from './order.ts'
 import {listSalaryOrderEntries, salariesBeingAmended} from './pay.store.ts'
-import {loadArrearsCalculator, recalculateSalaryLines} from './rework.ts'
+import {loadArrearsCalculator, recalculateSalaryLines} from './recalculate.ts'
 import {redraftOrders} from './settle.actions.ts'
-
 
 const t = translator('th')
 
@@ -65,7 +70,13 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
   )
   const latest = [...new Map(editions.map((line) => [line.officialId, line])).values()]
   const amending = latest.some(({edition}) => edition > 1)
-  const reworked = await recalculateSalaryLines(deps, db, round, latest, amending ? await salariesBeingAmended(db) : undefined)
+  const reworked = await recalculateSalaryLines(
+    deps,
+    db,
+    round,
+    latest,
+    amending ? await salariesBeingAmended(db) : undefined,
+  )
   const results = new Map(reworked.map((each) => [each.line.officialId, each]))
   const owed = await loadArrearsCalculator(db, round, amending ? reworked : [])
   const byId = new Map(orders.map((order) => [order.id, {order, until: parseIncreaseTerms(order)?.arrearsUntil}]))
@@ -150,7 +161,9 @@ export const salaryRounds: SalaryRounds = {
     const earlier = round && (await earlierRound(db, round))
     if (!earlier) return []
     const {from} = salaryRoundDates(round)
-    const waits = (await ordersOfRound(db, earlier.id)).some((order) => !isSalaryOrderIssued(order) && !isOrderAbandoned(order))
+    const waits = (await ordersOfRound(db, earlier.id)).some(
+      (order) => !isSalaryOrderIssued(order) && !isOrderAbandoned(order),
+    )
     const name = roundName({...round, effectiveOn: from}, translator('th'))
     if (earlier.effectiveOn !== from || earlier.state !== 'ordered' || waits)
       return [{key: 'salaryRound.earlierNotIssued', values: {name}}]

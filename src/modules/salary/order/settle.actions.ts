@@ -1,21 +1,21 @@
 // Turns a round into draft orders, and back. The orders are decided, issued and applied like any other.
 import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
-import {conflict, pluckIds, invalid, type Problem} from '#lib'
+import {conflict, invalid, type Problem, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
-import {listRoundLineEditions, updateSalaryLines, linesOfRound} from '../line/line.store.ts'
-import {increaseOfLine, parsePoolTerms, calculatePoolTotals} from '../pool/pool.ts'
+import {linesOfRound, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
+import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
 import {findRoundChanges} from '../round/changes.ts'
 import {hashRoundFigures} from '../round/read-round.ts'
 import {lockOpenSalaryRound, refreshLinesFromRecords} from '../round/round.actions.ts'
-import {ordersOfRound, listRoundPools, salaryRoundEntity, roundsOfOrders} from '../round/round.store.ts'
-import {salaryRoundDates, recheckJob, roundPath} from '../round/round.ts'
+import {listRoundPools, ordersOfRound, roundsOfOrders, salaryRoundEntity} from '../round/round.store.ts'
+import {recheckJob, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type SalaryOrderHeading, orderDrafter} from './draft.actions.ts'
-import {isOrderAbandoned, isSalaryOrderIssued, isOrderedByProvince, screeningText} from './order.ts'
-import {type PayerUpdate, listPayerUpdates} from './payer-news.ts'
-import {addPayPlans} from './rework.ts'
+import {orderDrafter, type SalaryOrderHeading} from './draft.actions.ts'
+import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued, screeningText} from './order.ts'
+import {listPayerUpdates, type PayerUpdate} from './payer-updates.ts'
+import {addPayPlans} from './recalculate.ts'
 
 const t = translator('th')
 
@@ -88,7 +88,12 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
     }
   }
   await updateSalaryLines(tx.db, changes)
-  await salaryRoundEntity.change(tx, round, {state: round.orderedOn ? 'ordered' : 'settled', screenedFigures}, 'settled')
+  await salaryRoundEntity.change(
+    tx,
+    round,
+    {state: round.orderedOn ? 'ordered' : 'settled', screenedFigures},
+    'settled',
+  )
   return []
 }
 
@@ -145,9 +150,13 @@ export async function reopenRound(tx: Tx, deps: Deps, id: string, reason: string
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   if (round.state === 'open') throw conflict('salaryRound.problem.open')
   const loose = (await ordersOfRound(tx.db, id)).filter(
-    (order) => order.kind === 'salary' && !order.correctsOrderId && (order.state === 'draft' || isOrderAbandoned(order)),
+    (order) =>
+      order.kind === 'salary' && !order.correctsOrderId && (order.state === 'draft' || isOrderAbandoned(order)),
   )
-  if ((await discardOrdersAndReopen(tx, round, loose, reason)) === 0 && (await findRoundChanges(deps, tx.db, round)).added.length === 0)
+  if (
+    (await discardOrdersAndReopen(tx, round, loose, reason)) === 0 &&
+    (await findRoundChanges(deps, tx.db, round)).added.length === 0
+  )
     throw conflict('order.problem.increaseUnderWay')
 }
 
@@ -175,7 +184,6 @@ export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTa
   return {orderIds: pluckIds(now), href: problems.length > 0 || now.length === 0 ? roundPath(round.id) : null}
 }
 
-
 /**
  * The order events that can change the status of a round's lines. `proposed` is included, because an order whose
  * rejection was recorded in error can be submitted again.
@@ -200,7 +208,9 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
   const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
   const all = await listRoundLineEditions(tx.db, id)
   const orderOf = ({orderId}: SalaryLineTable) => orders.get(orderId ?? '') ?? {state: 'none'}
-  const issuedEditions = new Map(all.filter((line) => isSalaryOrderIssued(orderOf(line))).map((line) => [line.officialId, line.edition]))
+  const issuedEditions = new Map(
+    all.filter((line) => isSalaryOrderIssued(orderOf(line))).map((line) => [line.officialId, line.edition]),
+  )
 
   function stateOf(line: SalaryLineTable): LineState {
     if (line.edition > 1 && isOrderAbandoned(orderOf(line))) return 'dropped'
@@ -218,10 +228,15 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
       {state: stateOf(line), letterSentOn: line.state === 'replaced' ? null : line.letterSentOn},
     ]),
   )
-  const [orderedOn = null] = [...orders.values()].flatMap((order) => (isSalaryOrderIssued(order) && order.orderedOn) || []).sort()
+  const [orderedOn = null] = [...orders.values()]
+    .flatMap((order) => (isSalaryOrderIssued(order) && order.orderedOn) || [])
+    .sort()
   const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
-  const isNew = ({order, paper}: PayerUpdate) => changedOrderIds.includes(order.id) && (paper !== order || isSalaryOrderIssued(order))
-  const sent = (await listPayerUpdates(tx.db, [...orders.values()])).flatMap((each) => (isNew(each) ? [] : each.paper.id))
+  const isNew = ({order, paper}: PayerUpdate) =>
+    changedOrderIds.includes(order.id) && (paper !== order || isSalaryOrderIssued(order))
+  const sent = (await listPayerUpdates(tx.db, [...orders.values()])).flatMap((each) =>
+    isNew(each) ? [] : each.paper.id,
+  )
   const sentOrders = isListChanged && round.sentToPayerOn ? JSON.stringify(sent) : (round.sentOrders ?? null)
   const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)

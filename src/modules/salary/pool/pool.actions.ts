@@ -2,11 +2,18 @@ import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {loadLineFigures, type LineFigures, salaryLines} from '../line/line.store.ts'
+import {type LineFigures, loadLineFigures, salaryLines} from '../line/line.store.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
-import {salaryPools, listRoundPools} from '../round/round.store.ts'
+import {listRoundPools, salaryPools} from '../round/round.store.ts'
 import {parseRoundGrades} from '../round/round.ts'
-import {rateCellKey, proposeRates, type PoolTerms, type PoolTotals, parsePoolTerms, calculatePoolTotals} from './pool.ts'
+import {
+  calculatePoolTotals,
+  type PoolTerms,
+  type PoolTotals,
+  parsePoolTerms,
+  proposeRates,
+  rateCellKey,
+} from './pool.ts'
 
 /**
  * An individual percentage that overrides the percentage for the official's rating. A null `ownPercent` removes the

@@ -3,16 +3,24 @@ import {can, type Translate} from '#core'
 import type {Message} from '#lib'
 import {formatPositionName} from '#modules/personnel'
 import {formatBaht, fullName} from '#thai'
-import {type FormModel, type PageReader, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, type FormModel, type PageReader, pageHead, withQuery} from '#web'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
+import {reasonTexts, verdictBadge} from '../line/calculation-steps.ts'
 import type {LineFigures, NamedSalaryLine} from '../line/line.store.ts'
 import {parseLineRecords} from '../line/line.ts'
-import {reasonTexts, verdictBadge} from '../line/working.ts'
-import {parseRoundGrades, salaryLinePath, poolPath, roundCrumbs, roundPath} from '../round/round.ts'
-import {type SalaryPoolTable, type SalaryRoundTable, type EligibilityVerdict, eligibilityVerdicts} from '../tables.ts'
-import {type OwnPercent, applyOwnPercent} from './pool.actions.ts'
-import {rateCellKey, increaseOfLine, isAboveCeiling, type PoolTerms, type PoolTotals, parsePoolTerms, calculatePoolTotals} from './pool.ts'
+import {parseRoundGrades, poolPath, roundCrumbs, roundPath, salaryLinePath} from '../round/round.ts'
+import {type EligibilityVerdict, eligibilityVerdicts, type SalaryPoolTable, type SalaryRoundTable} from '../tables.ts'
+import {applyOwnPercent, type OwnPercent} from './pool.actions.ts'
+import {
+  calculatePoolTotals,
+  increaseOfLine,
+  isAboveCeiling,
+  type PoolTerms,
+  type PoolTotals,
+  parsePoolTerms,
+  rateCellKey,
+} from './pool.ts'
 
 export const poolPageSize = 50
 
@@ -44,7 +52,11 @@ export function listRateCells(round: SalaryRoundTable, figures: readonly LineFig
 
 export const rateFieldName = (cell: string): string => `rate-${cell.replaceAll(' ', '-')}`
 
-export function budgetTiles({payroll, budget, used, remainder}: Omit<PoolTotals, 'cells'>, law: SalaryLaw, t: Translate) {
+export function budgetTiles(
+  {payroll, budget, used, remainder}: Omit<PoolTotals, 'cells'>,
+  law: SalaryLaw,
+  t: Translate,
+) {
   const tile = (name: string, amount: number, note: string | null, tone = 'neutral') => ({
     label: t(`salaryPool.${name}`),
     value: formatBaht(amount),
@@ -96,7 +108,13 @@ export function rateQuestions(pool: PoolPageData, {terms, own}: RateTrial): Mess
   return [...questions, ...ceilingRemarks(pool)]
 }
 
-export function poolPage(pool: PoolPageData, trial: RateTrial, shown: PoolLinesPage, form: FormModel, {ability, t}: PageReader) {
+export function poolPage(
+  pool: PoolPageData,
+  trial: RateTrial,
+  shown: PoolLinesPage,
+  form: FormModel,
+  {ability, t}: PageReader,
+) {
   const {round, law, person, cells: levels} = pool
   const {terms, own} = trial
   const {cells, ...totals} = calculatePoolTotals(applyOwnPercent(pool.figures, own), terms, law)

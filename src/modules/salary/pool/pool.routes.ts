@@ -2,27 +2,37 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {searchText} from '#thai'
-import {type Ctx, field, formGroup, type Input, parseFields, parseQueryParams, type Routes, getPageReader, readPageOffset} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageReader,
+  type Input,
+  parseFields,
+  parseQueryParams,
+  type Routes,
+  readPageOffset,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredthsText, hundredPercent} from '../increase.ts'
+import {hundredPercent, hundredthsText} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {loadLineFigures, linesOfPool, findNamedSalaryLine} from '../line/line.store.ts'
+import {findNamedSalaryLine, linesOfPool, loadLineFigures} from '../line/line.store.ts'
 import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
 import {parseRoundGrades, poolPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
-import {setPoolRates, applyOwnPercent} from './pool.actions.ts'
+import {applyOwnPercent, setPoolRates} from './pool.actions.ts'
 import {
-  type RateCell,
   listRateCells,
   type PoolPageData,
-  poolPageSize,
   poolPage,
+  poolPageSize,
+  type RateCell,
+  type RateTrial,
   rateFieldName,
   rateQuestions,
-  type RateTrial,
 } from './pool.page.ts'
-import {rateCellKey, proposeRates, parsePoolTerms} from './pool.ts'
+import {parsePoolTerms, proposeRates, rateCellKey} from './pool.ts'
 
 const rateRows = (cells: readonly RateCell[], max: number) =>
   field.rows({
@@ -68,7 +78,12 @@ function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null)
     const tried = inputToTrial(pool, parseFields(Object.fromEntries(present) as typeof fields, typed as never))
     if (typed.try !== 'propose') return tried
     const {figures, round, law} = pool
-    const rates = proposeRates({...tried.terms, lines: applyOwnPercent(figures, tried.own), grades: parseRoundGrades(round), law})
+    const rates = proposeRates({
+      ...tried.terms,
+      lines: applyOwnPercent(figures, tried.own),
+      grades: parseRoundGrades(round),
+      law,
+    })
     return {...tried, terms: {...tried.terms, rates}}
   } catch (error) {
     if (error instanceof Refusal) return {...saved, state: 'unreadable'}
@@ -110,46 +125,49 @@ async function loadPool(ctx: Ctx, deps: Deps): Promise<LoadedPool> {
 }
 
 export function poolRoutes(router: Routes, deps: Deps): void {
-  formGroup<LoadedPool>(router, deps, {messages: 'salaryPool', back: ({roundId, id}) => poolPath(roundId, id)})('rates', {
-    path: poolPath(':id', ':pool'),
-    load: (ctx: Ctx) => loadPool(ctx, deps),
-    fields,
-    adapt: adaptFieldsToPool,
-    values: (pool) => ({
-      ...typedRates(pool, parsePoolTerms(pool)),
-      reservePercent: hundredthsText(pool.reservePercent),
-      ownPercent: typeof pool.person?.ownPercent === 'number' ? hundredthsText(pool.person.ownPercent) : '',
-      remark: pool.person?.remark,
-    }),
-    suggest: (pool) => ({
-      ...pool.typed,
-      ...(pool.typed?.try === 'propose' && pool.trial.state === 'tried' && typedRates(pool, pool.trial.terms)),
-    }),
-    // A preview keeps the version with which the form was opened, so that saving cannot silently overwrite a
-    // colleague's changes.
-    version: ({typed, version}) => Number(typed?.version) || version,
-    requireVersion: true,
-    check: ({ownPercent, remark}) =>
-      typeof ownPercent === 'number' && remark === null ? [problemAt('remark', 'salaryPool.problem.why')] : [],
-    questions: (pool, input) => rateQuestions(pool, inputToTrial(pool, input)),
-    view: 'salary/pool',
-    async model(pool, {page}, ctx) {
-      const {q: text = '', verdict: wanted} = parseQueryParams(ctx)
-      const q = text.trim().slice(0, 100)
-      const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
-      const from = readPageOffset(ctx)
-      const rows = await linesOfPool(deps.db, pool.id, {
-        text: searchText(q),
-        verdict,
-        offset: from,
-        limit: poolPageSize + 1,
-      })
-      const {form, refused} = await page()
-      return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, getPageReader(ctx, deps)), refused}
+  formGroup<LoadedPool>(router, deps, {messages: 'salaryPool', back: ({roundId, id}) => poolPath(roundId, id)})(
+    'rates',
+    {
+      path: poolPath(':id', ':pool'),
+      load: (ctx: Ctx) => loadPool(ctx, deps),
+      fields,
+      adapt: adaptFieldsToPool,
+      values: (pool) => ({
+        ...typedRates(pool, parsePoolTerms(pool)),
+        reservePercent: hundredthsText(pool.reservePercent),
+        ownPercent: typeof pool.person?.ownPercent === 'number' ? hundredthsText(pool.person.ownPercent) : '',
+        remark: pool.person?.remark,
+      }),
+      suggest: (pool) => ({
+        ...pool.typed,
+        ...(pool.typed?.try === 'propose' && pool.trial.state === 'tried' && typedRates(pool, pool.trial.terms)),
+      }),
+      // A preview keeps the version with which the form was opened, so that saving cannot silently overwrite a
+      // colleague's changes.
+      version: ({typed, version}) => Number(typed?.version) || version,
+      requireVersion: true,
+      check: ({ownPercent, remark}) =>
+        typeof ownPercent === 'number' && remark === null ? [problemAt('remark', 'salaryPool.problem.why')] : [],
+      questions: (pool, input) => rateQuestions(pool, inputToTrial(pool, input)),
+      view: 'salary/pool',
+      async model(pool, {page}, ctx) {
+        const {q: text = '', verdict: wanted} = parseQueryParams(ctx)
+        const q = text.trim().slice(0, 100)
+        const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
+        const from = readPageOffset(ctx)
+        const rows = await linesOfPool(deps.db, pool.id, {
+          text: searchText(q),
+          verdict,
+          offset: from,
+          limit: poolPageSize + 1,
+        })
+        const {form, refused} = await page()
+        return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, getPageReader(ctx, deps)), refused}
+      },
+      run(tx, pool, input, {version}) {
+        const {terms, own} = inputToTrial(pool, input)
+        return setPoolRates(tx, deps, {roundId: pool.roundId, id: pool.id, version}, terms, own)
+      },
     },
-    run(tx, pool, input, {version}) {
-      const {terms, own} = inputToTrial(pool, input)
-      return setPoolRates(tx, deps, {roundId: pool.roundId, id: pool.id, version}, terms, own)
-    },
-  })
+  )
 }

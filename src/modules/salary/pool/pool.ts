@@ -1,7 +1,7 @@
 // Calculates each official's increase from a pool's percentages, totals the cost, and proposes percentages.
 
 import {readJson} from '#lib'
-import {type Increase, calculateIncrease, noIncrease, percentOfAmount} from '../increase.ts'
+import {calculateIncrease, type Increase, noIncrease, percentOfAmount} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
 import type {LineFigures} from '../line/line.store.ts'
 import type {Band} from '../round/round.ts'
@@ -14,7 +14,10 @@ type Rates = Readonly<Record<string, number>>
 
 export type PoolTerms = {rates: Rates; reservePercent: number}
 
-export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolTerms => ({rates: readJson(rates), reservePercent})
+export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolTerms => ({
+  rates: readJson(rates),
+  reservePercent,
+})
 
 /** Returns the key of a line's percentage. Percentages are set by position type and rating (SR-09). */
 export const rateCellKey = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
@@ -43,15 +46,21 @@ export const orderedIncrease = ({percent, calculated, raised, specialPay}: LineF
  * percentages.
  */
 export const increaseOfLine = (line: LineFigures, rates: Rates, law: SalaryLaw): Increase =>
-  line.percent === null ? increaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law) : orderedIncrease(line)
+  line.percent === null
+    ? increaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law)
+    : orderedIncrease(line)
 
-const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number => raised + (law.specialPayCounts ? specialPay : 0)
+const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number =>
+  raised + (law.specialPayCounts ? specialPay : 0)
 
 /**
  * Keeps one line per official. While an amendment is pending, the more expensive edition counts, because either may end
  * up in force.
  */
-function pickCostliestEditions(lines: readonly LineFigures[], cost: (line: LineFigures) => number): readonly LineFigures[] {
+function pickCostliestEditions(
+  lines: readonly LineFigures[],
+  cost: (line: LineFigures) => number,
+): readonly LineFigures[] {
   if (lines.every(({edition}) => edition === 1)) return lines
   return [...Map.groupBy(lines, ({officialId}) => officialId).values()].map((editions) =>
     editions.reduce((one, other) => (cost(other) > cost(one) ? other : one)),
@@ -83,7 +92,6 @@ export function calculatePoolTotals(all: readonly LineFigures[], {rates, reserve
 }
 
 export type PoolTotals = ReturnType<typeof calculatePoolTotals>
-
 
 type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: SalaryLaw}
 
@@ -137,7 +145,9 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
       findHighestMatching(fixed[at] ?? 0, below, (percent) => fits(fixed.with(at, percent))),
     )
   }
-  return Object.fromEntries(levels.flatMap((level, at) => level.lines.map((line) => [rateCellKey(line), percents[at] ?? 0])))
+  return Object.fromEntries(
+    levels.flatMap((level, at) => level.lines.map((line) => [rateCellKey(line), percents[at] ?? 0])),
+  )
 }
 
 /**

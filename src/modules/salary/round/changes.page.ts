@@ -52,7 +52,9 @@ export const changesPage = ({added, changed, gone, count}: RoundChanges, t: Tran
   added: added.length,
   items: [
     ...gone.map((line) => ({line, what: [t('salaryRound.change.gone')]})),
-    ...changed.slice(0, maxShown).map(({line, next}) => ({line, what: describeLineDifferences(line, {...line, ...next}, t)})),
+    ...changed
+      .slice(0, maxShown)
+      .map(({line, next}) => ({line, what: describeLineDifferences(line, {...line, ...next}, t)})),
   ]
     .slice(0, maxShown)
     .map(({line, what}) => ({name: fullName(line), href: salaryLinePath(line.id), what})),

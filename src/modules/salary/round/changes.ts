@@ -5,13 +5,13 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import {loadAppraisalRoundsEndingOn, loadOfficeRatingBands} from '#modules/performance'
 import {loadEligibilityEvaluator} from '../law.ts'
 import {linesOfRound, type NamedSalaryLine} from '../line/line.store.ts'
-import {type EligibilityContext, deriveLineColumns} from '../line/line.ts'
+import {deriveLineColumns, type EligibilityContext} from '../line/line.ts'
 import {readRoundRecords} from '../line/read-records.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {parseSalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {hasRoundForStaffKind} from './round.store.ts'
-import {salaryRoundDates, type RoundKey} from './round.ts'
+import {type RoundKey, salaryRoundDates} from './round.ts'
 
 /**
  * Returns the rating bands as JSON: those announced for the appraisal round, or else the office's setting. Once orders
@@ -22,7 +22,12 @@ async function readCurrentGrades(
   db: Reader,
   round: RoundKey & Pick<SalaryRoundTable, 'unitId' | 'state' | 'grades'>,
 ): Promise<string> {
-  const {main, grades} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
+  const {main, grades} = await loadAppraisalRoundsEndingOn(
+    db,
+    round.unitId,
+    round.staffKind,
+    salaryRoundDates(round).to,
+  )
   if (main?.announcedOn) return JSON.stringify(grades)
   if (round.state !== 'open') return round.grades
   return (await loadOfficeRatingBands(db, clock.today()))[round.staffKind] ?? JSON.stringify(grades)
@@ -51,7 +56,11 @@ export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId:
  * Loads the salary table and the rules needed to decide eligibility in a round.
  * @throws Refusal conflict: HR has confirmed no table for the round's effective date
  */
-export async function loadEligibilityContext(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<EligibilityContext> {
+export async function loadEligibilityContext(
+  deps: Deps,
+  db: Reader,
+  round: SalaryRoundTable,
+): Promise<EligibilityContext> {
   const table = await findSalaryTableOn(db, round.unitId, round.effectiveOn)
   if (!table) throw conflict('salaryRound.problem.noTable')
   return {round, bases: parseSalaryBases(table), judge: await loadEligibilityEvaluator(deps, db, round)}
@@ -61,7 +70,9 @@ export async function findRoundChanges(deps: Deps, db: Reader, round: SalaryRoun
   const {people} = await readRoundRecords(db, round)
   const grades = await readCurrentGrades(deps, db, round)
   const judging = await loadEligibilityContext(deps, db, {...round, grades})
-  const currentLines = (await linesOfRound(db, round.id)).filter(({edition, state}) => edition === 1 || state !== 'drafted')
+  const currentLines = (await linesOfRound(db, round.id)).filter(
+    ({edition, state}) => edition === 1 || state !== 'drafted',
+  )
   const stored = new Map(currentLines.map((line) => [line.officialId, line]))
   // In a reopened round, lines that are already in an order are not updated here; they need an amendment.
   const counts = (line: NamedSalaryLine) => round.state !== 'open' || line.state === 'open'

@@ -1,21 +1,32 @@
 import {assertUnchanged, type Deps, hasChangedFields, type ReasonOnlyInput, type RecordedEvent, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {loadAppraisalRoundsEndingOn, copyScreeningToAppraisalRounds, screeningCommittees} from '#modules/performance'
+import {copyScreeningToAppraisalRounds, loadAppraisalRoundsEndingOn, screeningCommittees} from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
 import type {Day} from '#thai'
-import {listRoundLineEditions, updateSalaryLines, deleteSalaryLines, salaryLines} from '../line/line.store.ts'
+import {deleteSalaryLines, listRoundLineEditions, salaryLines, updateSalaryLines} from '../line/line.store.ts'
 import {deriveLineColumns} from '../line/line.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {type RoundChanges, findRoundChanges, loadEligibilityContext} from './changes.ts'
+import {findRoundChanges, loadEligibilityContext, type RoundChanges} from './changes.ts'
 import {hashRoundFigures} from './read-round.ts'
-import {dropRoundContent, ordersOfRound, salaryPools, listRoundPools, roundKeys, salaryRoundEntity} from './round.store.ts'
-import {salaryRoundDates, type RoundKey} from './round.ts'
+import {
+  dropRoundContent,
+  listRoundPools,
+  ordersOfRound,
+  roundKeys,
+  salaryPools,
+  salaryRoundEntity,
+} from './round.store.ts'
+import {type RoundKey, salaryRoundDates} from './round.ts'
 
 /**
  * Locks an open round. Every change to a round takes this lock first, so concurrent changes are serialised.
  * @throws Refusal conflict: the round is no longer open
  */
-export async function lockOpenSalaryRound(tx: Tx, id: string, version: number | null = null): Promise<SalaryRoundTable> {
+export async function lockOpenSalaryRound(
+  tx: Tx,
+  id: string,
+  version: number | null = null,
+): Promise<SalaryRoundTable> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   assertSalaryRoundOpen(round)
   if (version !== null) assertUnchanged(round, version)
@@ -126,7 +137,12 @@ export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Scr
   assertDateUpToToday(tx, 'screenedOn', input.screenedOn, salaryRoundDates(round).frozenOn)
   const screenedFigures = round.state === 'open' ? await hashRoundFigures(deps, tx.db, round) : round.screenedFigures
   await salaryRoundEntity.change(tx, round, {...input, screenedFigures}, 'screened')
-  const {ids, main} = await loadAppraisalRoundsEndingOn(tx.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
+  const {ids, main} = await loadAppraisalRoundsEndingOn(
+    tx.db,
+    round.unitId,
+    round.staffKind,
+    salaryRoundDates(round).to,
+  )
   await copyScreeningToAppraisalRounds(tx, ids, main?.id, input)
 }
 

@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
 import {isUnconfirmedCertainty} from '#core/rules'
-import {leaveTotalsPath, orderStatusBadge, orderPath, formatOrderNumber} from '#modules/personnel'
+import {formatOrderNumber, leaveTotalsPath, orderPath, orderStatusBadge} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {fact, type PageReader, pageHead, buildStageProgress, withQuery} from '#web'
+import {buildStageProgress, fact, type PageReader, pageHead, withQuery} from '#web'
 import {parseLineReasons} from '../line/line.ts'
 import {isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
@@ -10,7 +10,6 @@ import type {SalaryRoundTable} from '../tables.ts'
 import type {SalaryRoundDetails} from './read-round.ts'
 import {
   amendmentsPath,
-  salaryRoundDates,
   isEmployeeRound,
   poolPath,
   publicationPath,
@@ -18,6 +17,7 @@ import {
   roundName,
   roundPath,
   roundsCrumb,
+  salaryRoundDates,
   salaryTablesPath,
 } from './round.ts'
 
@@ -42,7 +42,9 @@ function bulkAnswerPath(reason: string, {round, appraisal}: SalaryRoundDetails):
     return `${roundPath(round.id)}/conditions`
   if (reason === 'score') return appraisal?.href ?? `${roundPath(round.id)}/scores`
   if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return salaryTablesPath
-  return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(salaryRoundDates(round).from)
+  return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason)
+    ? null
+    : leaveTotalsPath(salaryRoundDates(round).from)
 }
 
 /**
@@ -178,7 +180,10 @@ export function roundPage(read: SalaryRoundDetails, reader: PageReader) {
     state: round.state,
     badge: roundBadge(round, t),
     lead: t('salaryRound.summary', {...totals.people, notEligible: totals.people['not-eligible'] + totals.people.left}),
-    stages: buildStageProgress(stages, currentStage(read), (name) => ({label: t(`salaryRound.stage.${name}`), on: null})),
+    stages: buildStageProgress(stages, currentStage(read), (name) => ({
+      label: t(`salaryRound.stage.${name}`),
+      on: null,
+    })),
     next: canEdit ? buildNextStep(read, t) : null,
     menu: canEdit ? buildMenu(round, read.hasOrders, t) : [],
     changes: canEdit ? `${roundPath(round.id)}/changes` : null,

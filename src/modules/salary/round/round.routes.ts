@@ -10,11 +10,11 @@ import {
   type Ctx,
   field,
   formGroup,
+  getPageReader,
   loadById,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
@@ -34,18 +34,18 @@ import {
   assertSalaryRoundOpen,
   beginSalaryRound,
   recordScreening,
+  refreshLinesFromRecords,
   roundWithdrawal,
   setRoundConditions,
-  refreshLinesFromRecords,
 } from './round.actions.ts'
 import {roundPage} from './round.page.ts'
 import {requireSalaryProvince, salaryRoundEntity} from './round.store.ts'
 import {
   isEmployeeRound,
   roundBadge,
-  roundOptionValue,
   roundCrumbs,
   roundName,
+  roundOptionValue,
   roundPath,
   roundsCrumb,
   roundsPath,
@@ -69,12 +69,18 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
     lead: 'salaryRound.lead',
     allows: (ability) => canSome(ability, 'read', 'SalaryRound'),
     async items({ability, t}) {
-      const rows = await salaryRoundEntity.all(deps.db, ability).orderBy('effectiveOn', 'desc').orderBy('staffKind').execute()
+      const rows = await salaryRoundEntity
+        .all(deps.db, ability)
+        .orderBy('effectiveOn', 'desc')
+        .orderBy('staffKind')
+        .execute()
       return rows.map((row) => ({href: roundPath(row.id), name: roundName(row, t), badge: roundBadge(row, t)}))
     },
     columns: [{label: 'salaryRound.field.state', of: ({badge}) => badge}],
     add: {path: roundPath('new'), label: 'salaryRound.form.begin.title', allows: canEditRounds},
-    place: ({ability, t}) => ({otherAdd: canEditRounds(ability) ? {label: t('salaryTable.many'), href: salaryTablesPath} : null}),
+    place: ({ability, t}) => ({
+      otherAdd: canEditRounds(ability) ? {label: t('salaryTable.many'), href: salaryTablesPath} : null,
+    }),
   })
   listRoutes(router, deps, list)
   formGroup(router, deps, {messages: 'salaryRound', above: (_, t) => [roundsCrumb(t)]})('begin', {
@@ -101,14 +107,22 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
     async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
       const key = roundsThatCanBegin(tx.today).find((each) => roundOptionValue(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')
-      return beginSalaryRound(tx, deps, id, key, {postsDeclared, conductDeclared: conductDeclared && !isEmployeeRound(key)})
+      return beginSalaryRound(tx, deps, id, key, {
+        postsDeclared,
+        conductDeclared: conductDeclared && !isEmployeeRound(key),
+      })
     },
     redirect: roundPath,
     created: true,
   })
 }
 
-const civilServantOnlyFields = {limitsWrittenOn: null, leaveTimesLimit: null, lateTimesLimit: null, conductDeclared: null}
+const civilServantOnlyFields = {
+  limitsWrittenOn: null,
+  leaveTimesLimit: null,
+  lateTimesLimit: null,
+  conductDeclared: null,
+}
 
 export function roundRoutes(router: Routes, deps: Deps): void {
   router.get(roundRoute, async (ctx) => {
@@ -198,8 +212,11 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertSalaryRoundOpen,
     messages: 'salaryPool',
     fields: {reservePercent: hundredthsField(hundredPercent), anew: field.checkbox(optional)},
-    adapt: async (round) => ({reservePercent: hundredthsField((await loadSalaryLaw(deps, deps.db, round)).budget, {help: true})}),
-    run: (tx, {id}, {reservePercent, anew}) => proposeRatesForAllPools(tx, deps, id, {reservePercent: reservePercent ?? 0, anew}),
+    adapt: async (round) => ({
+      reservePercent: hundredthsField((await loadSalaryLaw(deps, deps.db, round)).budget, {help: true}),
+    }),
+    run: (tx, {id}, {reservePercent, anew}) =>
+      proposeRatesForAllPools(tx, deps, id, {reservePercent: reservePercent ?? 0, anew}),
     flash: (count) => ({key: 'salaryRound.form.propose.said', values: {count}}),
   })
   form('screening', {

@@ -1,8 +1,8 @@
 import {
   type Ability,
+  buildNameLookup,
   can,
   entity,
-  buildNameLookup,
   type Reader,
   readInBatches,
   rowById,
@@ -144,7 +144,10 @@ export async function countEventsSinceRoundBegan(db: Reader, {id}: SalaryRoundTa
   return Number(count)
 }
 
-export const hasRoundForStaffKind = async (db: Reader, {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>) =>
+export const hasRoundForStaffKind = async (
+  db: Reader,
+  {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>,
+) =>
   (await db
     .selectFrom('salaryRound')
     .select('id')

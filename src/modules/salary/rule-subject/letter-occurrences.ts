@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import type {Day} from '#thai'
-import {type IssuedLetter, distinctOrderDates} from '../line/line.store.ts'
+import {distinctOrderDates, type IssuedLetter} from '../line/line.store.ts'
 
 export const notificationRule = 'civil-service/pay-rise-results-told'
 

@@ -1,13 +1,21 @@
 // Finds the forms that resolve the results of the salary rules.
 
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {findNextOrderIssuingForm, orderPath} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
-import {salaryRoundDates, salaryLinePath, poolPath, type RoundKey, roundOptionValue, roundPath, salaryTablesPath} from '../round/round.ts'
+import {
+  poolPath,
+  type RoundKey,
+  roundOptionValue,
+  roundPath,
+  salaryLinePath,
+  salaryRoundDates,
+  salaryTablesPath,
+} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
@@ -15,7 +23,11 @@ import type {SalaryRoundTable} from '../tables.ts'
  * Finds the form that resolves a salary line's compliance result: the amendment form or, if an order is already
  * drafted, the page that updates or issues that order.
  */
-export async function salaryLineResolvingForm(id: string, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function salaryLineResolvingForm(
+  id: string,
+  _fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, caller} = context
   const line = await deps.db
     .selectFrom('salaryLine as line')
@@ -45,7 +57,11 @@ export async function salaryLineResolvingForm(id: string, _fact: string, context
  * spends the largest share of its payroll. Only an amendment or addition can exceed the budget, so that order is
  * usually the cause.
  */
-async function budgetForm(round: SalaryRoundTable, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function budgetForm(
+  round: SalaryRoundTable,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps} = context
   const pools = await poolsWithTotals(deps.db, round.id, await loadSalaryLaw(deps, deps.db, round))
   const [pool] = pools
@@ -65,7 +81,11 @@ async function budgetForm(round: SalaryRoundTable, fact: string, context: Resolv
   return pool && round.state === 'open' ? poolPath(round.id, pool.id) : `${roundPath(round.id)}/reopening`
 }
 
-export async function salaryRoundResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function salaryRoundResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, occurrence} = context
   const path = roundPath(id)
   const round = await roundById(deps.db, id)
@@ -86,7 +106,10 @@ export async function salaryRoundResolvingForm(id: string, fact: string, context
 }
 
 /** Returns the next step towards the first order of a round. No form changes the date of an issued order. */
-export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function orderingForm(
+  {staffKind, effectiveOn}: RoundKey,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const rows = await deps.db
     .selectFrom('salaryRound as round')
@@ -101,7 +124,8 @@ export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: 
     .execute()
   const [round] = rows
   const beginning = `${roundPath('new')}?round=${roundOptionValue({staffKind, effectiveOn})}`
-  if (!round) return (await findSalaryTableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${salaryTablesPath}/new`
+  if (!round)
+    return (await findSalaryTableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${salaryTablesPath}/new`
   for (const state of orderStates) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
     if (orderId) return findNextOrderIssuingForm(orderId, context)

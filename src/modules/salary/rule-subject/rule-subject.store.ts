@@ -1,18 +1,26 @@
-import {type RecordBatch, type Deps, type Reader, type RecordedEvent, readInBatches, translator, withoutIndex} from '#core'
+import {
+  type Deps,
+  type Reader,
+  type RecordBatch,
+  type RecordedEvent,
+  readInBatches,
+  translator,
+  withoutIndex,
+} from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {type Day, fullName} from '#thai'
-import {mayChangeResults, findOfficialsToRecheck} from '../amendment/amendment.store.ts'
+import {findOfficialsToRecheck, mayChangeResults} from '../amendment/amendment.store.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {issuedLetters, countUnsentLetters, type NamedSalaryLine, selectLinesWithNames} from '../line/line.store.ts'
+import {countUnsentLetters, issuedLetters, type NamedSalaryLine, selectLinesWithNames} from '../line/line.store.ts'
 import {conditionFacts, resolveLineFacts} from '../line/line.ts'
 import {isOrderedByProvince} from '../order/order.ts'
-import {readCurrentRecords} from '../order/rework.ts'
+import {readCurrentRecords} from '../order/recalculate.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
-import {salaryRoundDates, isEmployeeRound, roundName} from '../round/round.ts'
+import {isEmployeeRound, roundName, salaryRoundDates} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
-import {type SalaryBases, findSalaryBase, parseSalaryBases} from '../table/salary-table.ts'
+import {findSalaryBase, parseSalaryBases, type SalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {letterOccurrences, notificationRule} from './letter-occurrences.ts'
 
@@ -55,7 +63,12 @@ function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: Salary
  * Replaces the records that were frozen for the order with the current records. A pass over all lines rereads only
  * drafts and the lines that the job `salary.recheck` has flagged, because that job has compared all the others.
  */
-async function refreshRecords(db: Reader, round: SalaryRoundTable, lines: NamedSalaryLine[], which: RecordBatch): Promise<void> {
+async function refreshRecords(
+  db: Reader,
+  round: SalaryRoundTable,
+  lines: NamedSalaryLine[],
+  which: RecordBatch,
+): Promise<void> {
   const stale = lines.filter(
     ({roundId, state, toAmend}) => roundId === round.id && ('ids' in which || state === 'drafted' || toAmend !== null),
   )
@@ -98,7 +111,11 @@ export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: 
   })
 }
 
-export async function loadRoundRuleRecords(deps: Deps, which: RecordBatch, on: Day | null = null): Promise<RuleRecord[]> {
+export async function loadRoundRuleRecords(
+  deps: Deps,
+  which: RecordBatch,
+  on: Day | null = null,
+): Promise<RuleRecord[]> {
   const {db} = deps
   const all = await settledRounds(db).execute()
   const rounds =
@@ -133,7 +150,11 @@ const subjectIdsOfEvents = (events: readonly RecordedEvent[], types: readonly st
   events.filter(({type}) => types.some((each) => type === `salary.${each}`)).map(({subjectId}) => subjectId)
 
 /** Finds the lines whose orders or source records these events may have changed. */
-export async function findAffectedLineIds(db: Reader, staffKind: string, events: readonly RecordedEvent[]): Promise<string[]> {
+export async function findAffectedLineIds(
+  db: Reader,
+  staffKind: string,
+  events: readonly RecordedEvent[],
+): Promise<string[]> {
   const reordered = subjectIdsOfEvents(events, ['round.settled', 'round.reopened', 'round.followed'])
   const rechecked = subjectIdsOfEvents(events, ['round.rechecked'])
   const corrections = events.filter((event) => event.subject !== 'SalaryRound' && mayChangeResults(event))

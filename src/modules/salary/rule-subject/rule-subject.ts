@@ -1,13 +1,18 @@
 // The salary facts for the compliance rules. A result is checked once it is in a draft order; before that, the round's
 // own page shows any problems.
 import {can} from '#core'
-import type {Fact, RuleSubject, Subject, RuleTerm} from '#core/rules'
+import type {Fact, RuleSubject, RuleTerm, Subject} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
 import {salarySourceSubjects} from '../amendment/amendment.store.ts'
-import {type Increase, calculateIncrease} from '../increase.ts'
-import {employeeStaffKind, civilServantStaffKind} from '../round/round.ts'
+import {calculateIncrease, type Increase} from '../increase.ts'
+import {civilServantStaffKind, employeeStaffKind} from '../round/round.ts'
 import {salaryLineResolvingForm, salaryRoundResolvingForm} from './resolving-forms.store.ts'
-import {loadLineRuleRecords, findAffectedLineIds, loadRoundRuleRecords, findAffectedRoundIds} from './rule-subject.store.ts'
+import {
+  findAffectedLineIds,
+  findAffectedRoundIds,
+  loadLineRuleRecords,
+  loadRoundRuleRecords,
+} from './rule-subject.store.ts'
 
 const number = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
 const count = (th: string, en: string): Fact => ({type: 'int', label: {th, en}})
@@ -134,7 +139,10 @@ const buildLineRuleSubject = (subject: Subject, staffKind: string): RuleSubject 
   facts: (deps, which) => loadLineRuleRecords(deps, staffKind, which),
   mend: salaryLineResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
-  touchedBy: {hears: ['SalaryRound', ...salarySourceSubjects], ids: (db, events) => findAffectedLineIds(db, staffKind, events)},
+  touchedBy: {
+    hears: ['SalaryRound', ...salarySourceSubjects],
+    ids: (db, events) => findAffectedLineIds(db, staffKind, events),
+  },
 })
 
 export const ruleSubjects: RuleSubject[] = [

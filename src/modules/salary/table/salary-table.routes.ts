@@ -8,8 +8,8 @@ import {problemAt} from '#web/fields'
 import {requireSalaryProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, salaryTablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
-import {salaryTables, findSalaryTableOn} from './salary-table.store.ts'
-import {type SalaryBases, parseSalaryBases, payGroups, shippedBases} from './salary-table.ts'
+import {findSalaryTableOn, salaryTables} from './salary-table.store.ts'
+import {parseSalaryBases, payGroups, type SalaryBases, shippedBases} from './salary-table.ts'
 
 const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 

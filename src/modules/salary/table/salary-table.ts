@@ -25,7 +25,10 @@ export type SalaryBases = {levels: LevelRow[]; groupMaxima: Record<string, numbe
 
 export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
 
-export const parseSalaryBases = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): SalaryBases => ({
+export const parseSalaryBases = ({
+  levels,
+  groupMaxima,
+}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): SalaryBases => ({
   levels: readJson<LevelRow[]>(levels),
   groupMaxima: readJson(groupMaxima),
 })
@@ -58,10 +61,15 @@ const matchesAnyTitle = (title: string | null, titles: string | null): boolean =
 /**
  * Looks up the calculation base and the ceiling for a position and salary. Returns null if the table lacks the level.
  */
-export function findSalaryBase({levels}: SalaryBases, post: Post, salary: number): {base: number; ceiling: number} | null {
+export function findSalaryBase(
+  {levels}: SalaryBases,
+  post: Post,
+  salary: number,
+): {base: number; ceiling: number} | null {
   const ofLevel = levels.filter(({type, level}) => type === post.positionType && level === post.positionLevel)
   const row =
-    ofLevel.find(({below, titles}) => below !== null && salary < below && matchesAnyTitle(post.positionTitle, titles)) ??
-    ofLevel.find(({below}) => below === null)
+    ofLevel.find(
+      ({below, titles}) => below !== null && salary < below && matchesAnyTitle(post.positionTitle, titles),
+    ) ?? ofLevel.find(({below}) => below === null)
   return row ? {base: salary < row.split ? row.lowerBase : row.upperBase, ceiling: row.ceiling} : null
 }

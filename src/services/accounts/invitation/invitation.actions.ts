@@ -1,12 +1,12 @@
 import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
-import {writeAccount} from '../account.actions.ts'
-import {type CreatedPasswordLink, writePasswordLink} from '../account-link.actions.ts'
-import {passwordLinkExpiry} from '../account-link.ts'
-import {grantRole} from '../role-grant.actions.ts'
-import {lockUnrevokedGrants} from '../role-grant.store.ts'
-import {grantState, provincialHrRoles, toRoleMessages} from '../role-grant.ts'
+import {writeAccount} from '../account/account.actions.ts'
+import {type CreatedPasswordLink, writePasswordLink} from '../link/account-link.actions.ts'
+import {passwordLinkExpiry} from '../link/account-link.ts'
+import {grantRole} from '../role-grant/role-grant.actions.ts'
+import {lockUnrevokedGrants} from '../role-grant/role-grant.store.ts'
+import {grantState, provincialHrRoles, toRoleMessages} from '../role-grant/role-grant.ts'
 import {loadTakenAccountNames} from './invitation.store.ts'
 import {generateAccountName, type Invitee, invitationDays, maxInvitees} from './invitation.ts'
 
@@ -14,7 +14,12 @@ import {generateAccountName, type Invitee, invitationDays, maxInvitees} from './
 export type SelectedInvitee = {person: Invitee; roles: readonly Role[]}
 
 /** The result of inviting one official. `link` is null if the account is already in use and only received roles. */
-export type InvitationResult = SelectedInvitee & {accountName: string; link: CreatedPasswordLink | null; mailed: boolean; waitingRoles: number}
+export type InvitationResult = SelectedInvitee & {
+  accountName: string
+  link: CreatedPasswordLink | null
+  mailed: boolean
+  waitingRoles: number
+}
 
 type InvitationOptions = {byMail: boolean; reason: string | null}
 
@@ -23,7 +28,12 @@ type InvitationOptions = {byMail: boolean; reason: string | null}
  * grants the selected roles.
  * @throws Refusal conflict if the selection is empty or too large; forbidden
  */
-export async function inviteOfficials(tx: Tx, deps: Deps, chosen: readonly SelectedInvitee[], terms: InvitationOptions): Promise<InvitationResult[]> {
+export async function inviteOfficials(
+  tx: Tx,
+  deps: Deps,
+  chosen: readonly SelectedInvitee[],
+  terms: InvitationOptions,
+): Promise<InvitationResult[]> {
   if (chosen.length === 0) throw conflict('invitation.problem.nobody')
   if (chosen.length > maxInvitees)
     throw conflict('invitation.problem.tooMany', {count: chosen.length, most: maxInvitees})
@@ -35,11 +45,15 @@ export async function inviteOfficials(tx: Tx, deps: Deps, chosen: readonly Selec
     taken.add(accountName)
     const account = {accountName, name: person.name, officialId: person.id, lang: 'th' as const}
     const accountId = person.accountId ?? (await writeAccount(tx, account))
-    const link = person.state === 'used' ? null : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationDays))
+    const link =
+      person.state === 'used'
+        ? null
+        : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationDays))
     const waitingRoles = await grantMissingRoles(tx, accountId, {person, roles}, terms.reason)
     // HR can change the email address in a personnel file, so the link for an account with a role is never emailed.
     const mayMail = terms.byMail && person.isPlain && roles.length === 0
-    const mailed = mayMail && link !== null && (await queueInvitationMail(tx, deps, person, {accountId, accountName}, link))
+    const mailed =
+      mayMail && link !== null && (await queueInvitationMail(tx, deps, person, {accountId, accountName}, link))
     invited.push({person, roles, accountName, link, mailed, waitingRoles})
   }
   // Invitations by HR raise no alert, because HR can already read these personnel files and cannot grant roles.

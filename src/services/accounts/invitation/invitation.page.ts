@@ -1,9 +1,9 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
-import {type Ctx, pageHead, rowField, readPageOffset, type ShownForm, tickPage, translatorFor} from '#web'
-import {publicUrl} from '../account-link.page.ts'
+import {type Ctx, pageHead, readPageOffset, rowField, type ShownForm, tickPage, translatorFor} from '#web'
+import {publicUrl} from '../link/account-link.page.ts'
 import type {InvitationResult} from './invitation.actions.ts'
-import {type Invitee, invitationsPath, type InvitationOffice, type OfficeInviteeCounts} from './invitation.ts'
+import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInviteeCounts} from './invitation.ts'
 
 /**
  * Builds `GET /accounts/from-register`, with one row per office. Users who may grant roles also get fields for each

@@ -1,28 +1,41 @@
 import {can, canSome, type Deps, type Role} from '#core'
-import {forbidden, pluckIds, invalid, orNotFound, type Problem} from '#lib'
+import {forbidden, invalid, orNotFound, type Problem, pluckIds} from '#lib'
 import {isMailEnabled} from '#services/mail'
 import {
   type Ctx,
-  validateRowSelection,
   field,
   formGroup,
   type Routes,
-  rowField,
   readPageOffset,
-  show,
   requireSelectedRows,
+  rowField,
+  show,
   tickFields,
-  toRowSelection,
   tickPageSize,
+  toRowSelection,
+  validateRowSelection,
   wantsJson,
 } from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
-import {accountsCrumb} from '../account.page.ts'
-import {type OfficialNameMatch, findOfficialsByName} from '../called.store.ts'
-import {type SelectedInvitee, type InvitationResult, inviteOfficials} from './invitation.actions.ts'
-import {invitationOfficesPage, inviteesPage, invitationSlipsPage} from './invitation.page.ts'
-import {listInvitationOffices, countInviteesByOffice, type Inviter, listInvitees, suggestOfficeHeads} from './invitation.store.ts'
-import {contactRoles, invitationDeliveryMethods, hasUnitHead, invitationsPath, needsInvitationLink, type OfficeInviteeCounts} from './invitation.ts'
+import {accountsCrumb} from '../account/account.page.ts'
+import {findOfficialsByName, type OfficialNameMatch} from '../official/name-search.store.ts'
+import {type InvitationResult, inviteOfficials, type SelectedInvitee} from './invitation.actions.ts'
+import {invitationOfficesPage, invitationSlipsPage, inviteesPage} from './invitation.page.ts'
+import {
+  countInviteesByOffice,
+  type Inviter,
+  listInvitationOffices,
+  listInvitees,
+  suggestOfficeHeads,
+} from './invitation.store.ts'
+import {
+  contactRoles,
+  hasUnitHead,
+  invitationDeliveryMethods,
+  invitationsPath,
+  needsInvitationLink,
+  type OfficeInviteeCounts,
+} from './invitation.ts'
 
 const canGrantRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
 
@@ -92,7 +105,11 @@ const formatNameWithPosition = ({name, positionNumber}: Pick<OfficialNameMatch, 
  * Resolves the heads and contacts entered for the selected offices. Returns their official ids by field name, and
  * errors for unknown or ambiguous names.
  */
-async function resolveHeadsAndContacts(inviter: Inviter, offices: readonly OfficeInviteeCounts[], choice: Partial<Choice>) {
+async function resolveHeadsAndContacts(
+  inviter: Inviter,
+  offices: readonly OfficeInviteeCounts[],
+  choice: Partial<Choice>,
+) {
   const typed = selectedRows(choice).flatMap((row) =>
     (['head', 'contact'] as const).flatMap((part) => {
       const name = row[part]
@@ -122,7 +139,11 @@ async function resolveHeadsAndContacts(inviter: Inviter, offices: readonly Offic
   return {ids, problems}
 }
 
-async function listSelectedInvitees(inviter: Inviter, offices: readonly OfficeInviteeCounts[], choice: Choice): Promise<SelectedInvitee[]> {
+async function listSelectedInvitees(
+  inviter: Inviter,
+  offices: readonly OfficeInviteeCounts[],
+  choice: Choice,
+): Promise<SelectedInvitee[]> {
   const {ids, problems} = await resolveHeadsAndContacts(inviter, offices, choice)
   if (problems.length > 0) throw invalid(problems)
   const chosen: SelectedInvitee[] = []

@@ -4,7 +4,7 @@ import {sql} from 'kysely'
 import {type Caller, cachedRows, type Reader, visible} from '#core'
 import {pluckIds} from '#lib'
 import {fullName, inThaiOrder} from '#thai'
-import {type Invitee, needsInvitationLink, type InvitationOffice, type OfficeInviteeCounts} from './invitation.ts'
+import {type InvitationOffice, type Invitee, needsInvitationLink, type OfficeInviteeCounts} from './invitation.ts'
 
 const managerialPositionTypes = ['บริหาร', 'อำนวยการ']
 
@@ -17,7 +17,10 @@ const selectServingOfficials = (db: Reader) =>
 
 /** Finds the serving official with this national ID, provided that the official has no account, open or closed. */
 export const findOfficialWithoutAccount = (db: Reader, nationalIdIndex: string) =>
-  selectServingOfficials(db).where('nationalIdIndex', '=', nationalIdIndex).where('account.id', 'is', null).executeTakeFirst()
+  selectServingOfficials(db)
+    .where('nationalIdIndex', '=', nationalIdIndex)
+    .where('account.id', 'is', null)
+    .executeTakeFirst()
 
 export async function loadTakenAccountNames(db: Reader): Promise<Set<string>> {
   const rows = await db.selectFrom('account').select('accountName').execute()
@@ -86,7 +89,10 @@ async function rewindToLastLinkExpiry({db, caller, now}: Inviter): Promise<Invit
 }
 
 /** Counts the officials whom the caller may invite in each office. Offices without any are omitted. */
-export async function countInviteesByOffice(inviter: Inviter, offices: InvitationOffice[]): Promise<OfficeInviteeCounts[]> {
+export async function countInviteesByOffice(
+  inviter: Inviter,
+  offices: InvitationOffice[],
+): Promise<OfficeInviteeCounts[]> {
   const {db, caller} = inviter
   // The cached counts include the caller, so that users can share them. The caller's own row is subtracted afterwards.
   const counts = selectOfficialsInScope(
@@ -147,6 +153,9 @@ export async function suggestOfficeHeads(inviter: Inviter, offices: InvitationOf
     .having(sql<number>`count(*)`, '=', 1)
   const heads = await cachedRows(inviter.db, soleHeads)
   if (heads.length === 0) return []
-  const rows = await selectInvitable(inviter, pluckIds(offices)).selectAll().where('id', 'in', pluckIds(heads)).execute()
+  const rows = await selectInvitable(inviter, pluckIds(offices))
+    .selectAll()
+    .where('id', 'in', pluckIds(heads))
+    .execute()
   return rows.filter(needsInvitationLink).map((row) => ({...row, name: fullName(row)}))
 }

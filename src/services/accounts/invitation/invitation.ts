@@ -1,7 +1,7 @@
 // Invitations create accounts for many officials of the personnel register at once. Each official gets a one-time
 // password setup link, printed on a slip or sent by email.
 import type {Role} from '#core'
-import {accountNamePattern, normaliseUsername} from '../account.ts'
+import {accountNamePattern, normaliseUsername} from '../account/account.ts'
 
 export const invitationsPath = '/accounts/from-register'
 

@@ -9,7 +9,8 @@ import type {AccountFactor} from './tables.ts'
 const stepMs = 30_000
 
 /** Normalises an entered code: converts Thai digits, removes spaces and hyphens, and converts to upper case. */
-export const normaliseFactorCode = (typed: string): string => arabicDigits(cleanText(typed)).replace(/[\s-]/g, '').toUpperCase()
+export const normaliseFactorCode = (typed: string): string =>
+  arabicDigits(cleanText(typed)).replace(/[\s-]/g, '').toUpperCase()
 
 export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
 
@@ -58,7 +59,9 @@ export const formatInGroupsOfFour = (text: string, gap: string): string => text.
 
 /** Generates ten random recovery codes of 80 bits each. */
 export const newRecoveryCodes = (): string[] =>
-  Array.from({length: 10}, () => formatInGroupsOfFour(Array.from({length: 16}, () => recoveryCodeAlphabet[randomInt(32)]).join(''), '-'))
+  Array.from({length: 10}, () =>
+    formatInGroupsOfFour(Array.from({length: 16}, () => recoveryCodeAlphabet[randomInt(32)]).join(''), '-'),
+  )
 
 /**
  * Hashes a recovery code for storage. The hash uses none of the installation's keys, so that recovery codes still work

@@ -1,12 +1,12 @@
 // Actions with which users add and remove their own second factors.
 import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalidField, type Keys, newId, orNotFound} from '#lib'
-import {endAccountSessions} from '../session.store.ts'
-import {newRecoveryCodes, deriveTotpKey, hashRecoveryCode, encryptTotpKey, findTotpStep} from './codes.ts'
-import {changeSession, insertFactors, isSecondFactorRequired, removeFactors, type MfaSession} from './mfa.store.ts'
-import {excludeRecoveryCodes, recentAuthMinutes, isWithinMinutes, maxPasskeys} from './mfa.ts'
+import {endAccountSessions} from '../session/session.store.ts'
+import {deriveTotpKey, encryptTotpKey, findTotpStep, hashRecoveryCode, newRecoveryCodes} from './codes.ts'
+import {changeSession, insertFactors, isSecondFactorRequired, type MfaSession, removeFactors} from './mfa.store.ts'
+import {excludeRecoveryCodes, isWithinMinutes, maxPasskeys, recentAuthMinutes} from './mfa.ts'
 import {type PasskeyChallenge, verifyPasskeyRegistration} from './passkey.ts'
-import {lockSessionFactors, type SessionVerification, markSessionVerified, recordFactorEvent} from './proof.actions.ts'
+import {lockSessionFactors, markSessionVerified, recordFactorEvent, type SessionVerification} from './proof.actions.ts'
 import type {AccountFactor} from './tables.ts'
 
 /**
@@ -20,7 +20,9 @@ export type AddFactorResult = SessionVerification & {codes: string[] | null}
  * awaits its second factor may only add the account's first factor.
  */
 export const canChangeFactors = (session: MfaSession, factors: AccountFactor[], now: string): boolean =>
-  session.awaitsSecond ? factors.length === 0 : isWithinMinutes(recentAuthMinutes, session.provenAt ?? session.createdAt, now)
+  session.awaitsSecond
+    ? factors.length === 0
+    : isWithinMinutes(recentAuthMinutes, session.provenAt ?? session.createdAt, now)
 
 async function lockFactorsToChange(tx: Tx, session: MfaSession): Promise<AccountFactor[]> {
   const factors = await lockSessionFactors(tx, session)
@@ -28,13 +30,22 @@ async function lockFactorsToChange(tx: Tx, session: MfaSession): Promise<Account
   return factors
 }
 
-const newFactor = ({now}: Tx, accountId: string, input: Pick<AccountFactor, 'kind'> & Partial<AccountFactor>): AccountFactor => ({
+const newFactor = (
+  {now}: Tx,
+  accountId: string,
+  input: Pick<AccountFactor, 'kind'> & Partial<AccountFactor>,
+): AccountFactor => ({
   ...{name: null, secretSealed: null, lastStep: null, lookupHash: null, credential: null, usedAt: null},
   ...{id: newId(), accountId, createdAt: now, ...input},
 })
 
 /** Registers the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */
-export async function addAuthenticatorApp(tx: Tx, keys: Keys, session: MfaSession, code: string): Promise<AddFactorResult> {
+export async function addAuthenticatorApp(
+  tx: Tx,
+  keys: Keys,
+  session: MfaSession,
+  code: string,
+): Promise<AddFactorResult> {
   const {accountId} = session
   const before = await lockFactorsToChange(tx, session)
   const key = deriveTotpKey(keys, session)
@@ -79,7 +90,10 @@ export async function addPasskey(
 async function finishAddingFactor(tx: Tx, session: MfaSession, before: AccountFactor[]): Promise<AddFactorResult> {
   const isFirst = before.length === 0
   if (isFirst) await endAccountSessions(tx.db, session.accountId, session.id)
-  return {codes: isFirst ? await issueRecoveryCodes(tx, session.accountId) : null, ...(await markSessionVerified(tx, session))}
+  return {
+    codes: isFirst ? await issueRecoveryCodes(tx, session.accountId) : null,
+    ...(await markSessionVerified(tx, session)),
+  }
 }
 
 async function issueRecoveryCodes(tx: Tx, accountId: string): Promise<string[]> {

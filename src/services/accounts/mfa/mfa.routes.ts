@@ -3,19 +3,19 @@
 import {can, type Deps, type Translate, transact} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, idParam, pageHead, type Routes, show, translatorFor} from '#web'
-import {reasonField} from '../account.fields.ts'
-import {accountCrumbs} from '../account.page.ts'
-import {loadRequestedAccount} from '../account.routes.ts'
-import {accountNames} from '../account.store.ts'
-import {passwordLinkState} from '../account-link.ts'
-import {formatActorName} from '../role-grant.page.ts'
+import {reasonField} from '../account/account.fields.ts'
+import {accountCrumbs} from '../account/account.page.ts'
+import {loadRequestedAccount} from '../account/account.routes.ts'
+import {accountNames} from '../account/account.store.ts'
+import {passwordLinkState} from '../link/account-link.ts'
+import {formatActorName} from '../role-grant/role-grant.page.ts'
 import {removeFactor, renewRecoveryCodes} from './mfa.actions.ts'
 import {isSecondFactorRequired} from './mfa.store.ts'
-import {excludeRecoveryCodes, maxPasskeys, mfaPaths, factorResetPath} from './mfa.ts'
+import {excludeRecoveryCodes, factorResetPath, maxPasskeys, mfaPaths} from './mfa.ts'
+import {loadMfaContext, reauthenticationPath, requireRecentAuthentication, showRecoveryCodes} from './mfa-context.ts'
 import {confirmFactorReset, rejectFactorReset, resetFactor} from './reset.actions.ts'
 import {buildFactorResetNotices} from './reset.page.ts'
 import {loadFactorReset} from './reset.store.ts'
-import {reauthenticationPath, requireRecentAuthentication, showRecoveryCodes, loadMfaContext} from './visit.ts'
 
 const {own} = mfaPaths
 
@@ -65,7 +65,14 @@ async function showOwnFactors(ctx: Ctx, deps: Deps): Promise<void> {
     notices: await buildFactorResetNotices(deps, owner.id, t, t('factor.reset.advice')),
     items: devices.map(({id, kind, name, createdAt, usedAt}) => {
       const label = [t(`factor.kind.${kind}`), ...(name ? [name] : [])].join(' · ')
-      return {id, kind, label, createdAt, usedAt, removal: isLast && demanded ? null : buildRemovalButton(id, label, isLast, t)}
+      return {
+        id,
+        kind,
+        label,
+        createdAt,
+        usedAt,
+        removal: isLast && demanded ? null : buildRemovalButton(id, label, isLast, t),
+      }
     }),
     app: {href: mfaPaths.app, label: t(devices.length > passkeys ? 'factor.app.replace' : 'factor.app.title')},
     passkey: asking && passkeys < maxPasskeys ? mfaPaths.passkey : null,
@@ -84,7 +91,6 @@ const buildRemovalButton = (id: string, name: string, isLast: boolean, t: Transl
     },
     t,
   )
-
 
 const confirmationsPath = '/accounts/confirmations'
 

@@ -2,7 +2,7 @@
 import {lockRow, type Reader, type Writer} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {grantsInForce} from '../role-grant.store.ts'
+import {grantsInForce} from '../role-grant/role-grant.store.ts'
 import type {SessionTable} from '../tables.ts'
 import {listRecentFactorResets} from './reset.store.ts'
 import type {AccountFactor} from './tables.ts'
@@ -37,7 +37,8 @@ export const needsSecondFactorStep = async (db: Reader, accountId: string, {now,
   (await isSecondFactorRequired(db, accountId, today)) ||
   (await listRecentFactorResets(db, accountId, now)).some(({seenAt}) => seenAt === null)
 
-export const insertFactors = (db: Writer, rows: AccountFactor[]) => db.insertInto('accountFactor').values(rows).execute()
+export const insertFactors = (db: Writer, rows: AccountFactor[]) =>
+  db.insertInto('accountFactor').values(rows).execute()
 
 export const changeFactor = (db: Writer, id: string, changes: Partial<AccountFactor>) =>
   db.updateTable('accountFactor').set(changes).where('id', '=', id).execute()

@@ -26,4 +26,5 @@ export const isWithinMinutes = (minutes: number, since: string, now: string): bo
   Date.parse(now) - Date.parse(since) < minutes * 60_000
 
 /** Returns only the apps and passkeys among the factors, without the recovery codes. */
-export const excludeRecoveryCodes = (factors: AccountFactor[]): AccountFactor[] => factors.filter(({kind}) => kind !== 'recovery')
+export const excludeRecoveryCodes = (factors: AccountFactor[]): AccountFactor[] =>
+  factors.filter(({kind}) => kind !== 'recovery')

@@ -63,7 +63,12 @@ export const buildPasskeyRegistrationOptions = async (
   })
 
 export const buildPasskeySignInOptions = async ({rpID, challenge}: PasskeyChallenge, factors: AccountFactor[]) =>
-  (await webauthn()).generateAuthenticationOptions({rpID, challenge, timeout, allowCredentials: listCredentialDescriptors(factors)})
+  (await webauthn()).generateAuthenticationOptions({
+    rpID,
+    challenge,
+    timeout,
+    allowCredentials: listCredentialDescriptors(factors),
+  })
 
 /**
  * Verifies a WebAuthn registration response and returns the columns to store for the new passkey, or null if
@@ -72,7 +77,10 @@ export const buildPasskeySignInOptions = async ({rpID, challenge}: PasskeyChalle
 export async function verifyPasskeyRegistration(answer: string, passkeyChallenge: PasskeyChallenge) {
   const {verifyRegistrationResponse} = await webauthn()
   try {
-    const {registrationInfo} = await verifyRegistrationResponse({response: JSON.parse(answer), ...buildExpectedValues(passkeyChallenge)})
+    const {registrationInfo} = await verifyRegistrationResponse({
+      response: JSON.parse(answer),
+      ...buildExpectedValues(passkeyChallenge),
+    })
     if (!registrationInfo) return null
     const {id, publicKey, counter, transports = []} = registrationInfo.credential
     const credential: Credential = {
@@ -91,7 +99,11 @@ export async function verifyPasskeyRegistration(answer: string, passkeyChallenge
  * Verifies a WebAuthn authentication response and returns the passkey with its updated counter, or null if verification
  * fails.
  */
-export async function verifyPasskeySignature(answer: string, passkeyChallenge: PasskeyChallenge, factors: AccountFactor[]) {
+export async function verifyPasskeySignature(
+  answer: string,
+  passkeyChallenge: PasskeyChallenge,
+  factors: AccountFactor[],
+) {
   const {verifyAuthenticationResponse} = await webauthn()
   try {
     const response = JSON.parse(answer)

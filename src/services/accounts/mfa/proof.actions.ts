@@ -1,19 +1,19 @@
 // Verifies the user's identity at sign-in, and again before factors are changed.
 
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {conflict, hashToken, invalidField, type Message, toClientNetwork, newToken} from '#lib'
-import {findPasswordHash} from '../account.store.ts'
-import {verifyPassword} from '../password.ts'
-import {buildRateLimitKey, tooManyAttempts} from '../sign-in.actions.ts'
-import {type RateLimitKey, countAttempt, clearFailedAttempts} from '../sign-in-failure.store.ts'
-import {isAppCode, decryptTotpKey, hashRecoveryCode, findTotpStep} from './codes.ts'
+import {conflict, hashToken, invalidField, type Message, newToken, toClientNetwork} from '#lib'
+import {findPasswordHash} from '../account/account.store.ts'
+import {verifyPassword} from '../password/password.ts'
+import {buildRateLimitKey, tooManyAttempts} from '../sign-in/sign-in.actions.ts'
+import {clearFailedAttempts, countAttempt, type RateLimitKey} from '../sign-in/sign-in-failure.store.ts'
+import {decryptTotpKey, findTotpStep, hashRecoveryCode, isAppCode} from './codes.ts'
 import {
   changeFactor,
   changeSession,
   isSecondFactorRequired,
   lockAccountFactors,
-  removeFactors,
   type MfaSession,
+  removeFactors,
   sessionById,
 } from './mfa.store.ts'
 import {type PasskeyChallenge, verifyPasskeySignature} from './passkey.ts'
@@ -46,7 +46,8 @@ export async function markSessionVerified(tx: Tx, session: MfaSession): Promise<
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
   await changeSession(tx.db, session.id, {provenAt: tx.now, lastSeenAt: tx.now, ...passed})
-  if (token && (await markFactorResetsSeen(tx.db, session.accountId, tx.now))) recordFactorEvent(tx, session.accountId, 'reset-seen')
+  if (token && (await markFactorResetsSeen(tx.db, session.accountId, tx.now)))
+    recordFactorEvent(tx, session.accountId, 'reset-seen')
   return {token}
 }
 
@@ -69,7 +70,12 @@ const enforceRateLimit = (deps: Deps, caller: Caller, key: RateLimitKey) =>
  * all, so that someone who knows the password cannot lock the owner out.
  * @throws Refusal invalid at `code`; too-many
  */
-export async function authenticateWithCode(deps: Deps, caller: Caller, session: MfaSession, code: string): Promise<SessionVerification> {
+export async function authenticateWithCode(
+  deps: Deps,
+  caller: Caller,
+  session: MfaSession,
+  code: string,
+): Promise<SessionVerification> {
   const {accountId} = session
   const key = isAppCode(code)
     ? buildRateLimitKey(deps, 'code', `app ${accountId}`)
@@ -77,7 +83,9 @@ export async function authenticateWithCode(deps: Deps, caller: Caller, session: 
   await enforceRateLimit(deps, caller, key)
   return transact(deps, caller, async (tx) => {
     const factors = await lockSessionFactors(tx, session)
-    const message = isAppCode(code) ? await consumeAppCode(deps, tx, factors, code) : await consumeRecoveryCode(tx, factors, code)
+    const message = isAppCode(code)
+      ? await consumeAppCode(deps, tx, factors, code)
+      : await consumeRecoveryCode(tx, factors, code)
     await clearFailedAttempts(tx.db, [key], [], tx.now)
     recordSignInMethod(tx, session, isAppCode(code) ? 'app' : 'recovery')
     return {...(await markSessionVerified(tx, session)), ...(message && {flash: message})}
@@ -107,7 +115,12 @@ async function consumeRecoveryCode(tx: Tx, factors: AccountFactor[], code: strin
  * Authenticates the user with a passkey.
  * @throws Refusal invalid if the WebAuthn response fails verification
  */
-export async function authenticateWithPasskey(tx: Tx, session: MfaSession, answer: string, passkeyChallenge: PasskeyChallenge | null) {
+export async function authenticateWithPasskey(
+  tx: Tx,
+  session: MfaSession,
+  answer: string,
+  passkeyChallenge: PasskeyChallenge | null,
+) {
   const factors = await lockSessionFactors(tx, session)
   const signer = passkeyChallenge && (await verifyPasskeySignature(answer, passkeyChallenge, factors))
   if (!signer) throw invalidField('', 'factor.problem.wrongPasskey')
@@ -123,7 +136,8 @@ export async function reauthenticateWithPassword(deps: Deps, caller: Caller, ses
   const right = await verifyPassword(await findPasswordHash(deps.db, session.accountId), password)
   if (!right) throw invalidField('password', 'factor.problem.wrongPassword')
   return transact(deps, caller, async (tx) => {
-    if (session.awaitsSecond || (await lockSessionFactors(tx, session)).length > 0) throw conflict('factor.problem.meanwhile')
+    if (session.awaitsSecond || (await lockSessionFactors(tx, session)).length > 0)
+      throw conflict('factor.problem.meanwhile')
     await clearFailedAttempts(tx.db, [key], [], tx.now)
     return markSessionVerified(tx, session)
   })
@@ -131,7 +145,10 @@ export async function reauthenticateWithPassword(deps: Deps, caller: Caller, ses
 
 /** Completes the sign-in of somebody who has no factor and needs none. @throws Refusal conflict */
 export async function completeSignInWithoutFactor(tx: Tx, session: MfaSession): Promise<SessionVerification> {
-  if ((await lockSessionFactors(tx, session)).length > 0 || (await isSecondFactorRequired(tx.db, session.accountId, tx.today)))
+  if (
+    (await lockSessionFactors(tx, session)).length > 0 ||
+    (await isSecondFactorRequired(tx.db, session.accountId, tx.today))
+  )
     throw conflict('factor.problem.demanded')
   return markSessionVerified(tx, session)
 }

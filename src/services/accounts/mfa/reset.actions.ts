@@ -4,14 +4,14 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, newId, orNotFound} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
-import {accountById, visibleAccount} from '../account.store.ts'
-import {buildAccountAccessAlert, determineRecoveryConfirmer} from '../account-link.actions.ts'
-import {passwordLinkExpiry, passwordLinkState} from '../account-link.ts'
-import {checkConfirmer, type ConfirmationOverride, assertHumanActor} from '../second-person.ts'
-import {endAccountSessions} from '../session.store.ts'
+import {accountById, visibleAccount} from '../account/account.store.ts'
+import {buildAccountAccessAlert, determineRecoveryConfirmer} from '../link/account-link.actions.ts'
+import {passwordLinkExpiry, passwordLinkState} from '../link/account-link.ts'
+import {assertHumanActor, type ConfirmationOverride, checkConfirmer} from '../second-person/second-person.ts'
+import {endAccountSessions} from '../session/session.store.ts'
 import {lockAccountFactors, removeFactors} from './mfa.store.ts'
 import {mfaPaths} from './mfa.ts'
-import {insertFactorReset, loadFactorReset, updatePendingFactorReset, findPendingFactorReset} from './reset.store.ts'
+import {findPendingFactorReset, insertFactorReset, loadFactorReset, updatePendingFactorReset} from './reset.store.ts'
 import type {FactorReset} from './tables.ts'
 
 /**
@@ -19,7 +19,13 @@ import type {FactorReset} from './tables.ts'
  * @throws Refusal forbidden for the caller's own account; conflict if the account has no factor or a reset is already
  * pending
  */
-export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason: string, override: ConfirmationOverride = {}) {
+export async function resetFactor(
+  deps: Deps,
+  tx: Tx,
+  accountId: string,
+  reason: string,
+  override: ConfirmationOverride = {},
+) {
   const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
   tx.require('link', 'Account', account)

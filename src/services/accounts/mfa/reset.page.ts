@@ -1,17 +1,22 @@
 // View models that show second-factor resets to the account's owner and to the administrator.
 
 import type {Deps, Translate} from '#core'
-import {accountNames} from '../account.store.ts'
-import {formatActorName} from '../role-grant.page.ts'
-import {listAccountFactors, isSecondFactorRequired} from './mfa.store.ts'
+import {accountNames} from '../account/account.store.ts'
+import {formatActorName} from '../role-grant/role-grant.page.ts'
+import {isSecondFactorRequired, listAccountFactors} from './mfa.store.ts'
 import {excludeRecoveryCodes} from './mfa.ts'
-import {listRecentFactorResets, findPendingFactorReset} from './reset.store.ts'
+import {findPendingFactorReset, listRecentFactorResets} from './reset.store.ts'
 
 /**
  * Builds a callout for each pending or recent second-factor reset, showing who requested it, when, why, and who
  * confirmed it.
  */
-export async function buildFactorResetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
+export async function buildFactorResetNotices(
+  {db, clock}: Deps,
+  accountId: string,
+  t: Translate,
+  advice: string | null,
+) {
   const waiting = await findPendingFactorReset(db, accountId, clock.now())
   const resets = [...(waiting ? [waiting] : []), ...(await listRecentFactorResets(db, accountId, clock.now()))]
   const names = await accountNames(
@@ -36,7 +41,9 @@ export async function buildFactorResetNotices({db, clock}: Deps, accountId: stri
  */
 export async function mfaCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
   const {db, clock} = deps
-  const kinds = new Set(excludeRecoveryCodes(await listAccountFactors(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
+  const kinds = new Set(
+    excludeRecoveryCodes(await listAccountFactors(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)),
+  )
   const notices = await buildFactorResetNotices(deps, accountId, t, null)
   const demanded = await isSecondFactorRequired(db, accountId, clock.today())
   if (kinds.size === 0 && notices.length === 0 && !demanded) return null

@@ -1,7 +1,7 @@
 // All queries on `account_factor_reset`.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, createRowPrecheck} from '#core'
+import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {addMs, type Clock, dayMs} from '#lib'
-import {filterRecoveriesInScope, requireRecoveryInScope} from '../peer-scope.store.ts'
+import {filterRecoveriesInScope, requireRecoveryInScope} from '../second-person/peer-scope.store.ts'
 import type {FactorReset} from './tables.ts'
 
 /**
@@ -65,10 +65,15 @@ export function listRecentFactorResets(db: Reader, accountId: string, now: strin
     .execute()
 }
 
-export const insertFactorReset = (db: Writer, reset: FactorReset) => db.insertInto('accountFactorReset').values(reset).execute()
+export const insertFactorReset = (db: Writer, reset: FactorReset) =>
+  db.insertInto('accountFactorReset').values(reset).execute()
 
 /** Decides a pending reset; false when somebody else has decided it. */
-export async function updatePendingFactorReset(db: Writer, id: string, changes: Partial<FactorReset>): Promise<boolean> {
+export async function updatePendingFactorReset(
+  db: Writer,
+  id: string,
+  changes: Partial<FactorReset>,
+): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('accountFactorReset')
     .set((row) => ({...changes, version: row('version', '+', 1)}))

@@ -5,8 +5,8 @@ import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
 import {
   type Ctx,
-  type FormResult,
   type FieldDefinition,
+  type FormResult,
   type FormState,
   field,
   formModel,
@@ -15,25 +15,43 @@ import {
   translatorFor,
 } from '#web'
 import {requiredText} from '#web/fields'
-import {describeDevice} from '../device.ts'
 import {buildRefusalNotice, readSubmittedText} from '../form-page.ts'
-import {setSessionCookie} from '../session-cookie.ts'
-import {withRetryAfter} from '../sign-in.routes.ts'
-import {signInFields, signInWidgets} from '../sign-in.ts'
-import {buildTotpUrl, formatInGroupsOfFour, deriveTotpKey, normaliseFactorCode} from './codes.ts'
+import {describeDevice} from '../session/device.ts'
+import {setSessionCookie} from '../session/session-cookie.ts'
+import {withRetryAfter} from '../sign-in/sign-in.routes.ts'
+import {signInFields, signInWidgets} from '../sign-in/sign-in.ts'
+import {buildTotpUrl, deriveTotpKey, formatInGroupsOfFour, normaliseFactorCode} from './codes.ts'
 import {type AddFactorResult, addAuthenticatorApp, addPasskey} from './mfa.actions.ts'
 import {isSecondFactorRequired} from './mfa.store.ts'
 import {appendReturnPath, mfaPaths} from './mfa.ts'
+import {
+  loadMfaContext,
+  type MfaContext,
+  reauthenticationPath,
+  requireRecentAuthentication,
+  showRecoveryCodes,
+} from './mfa-context.ts'
 import {buildPasskeyRegistrationOptions, buildPasskeySignInOptions} from './passkey.ts'
-import {completeSignInWithoutFactor, type SessionVerification, authenticateWithCode, authenticateWithPasskey, reauthenticateWithPassword} from './proof.actions.ts'
+import {
+  authenticateWithCode,
+  authenticateWithPasskey,
+  completeSignInWithoutFactor,
+  reauthenticateWithPassword,
+  type SessionVerification,
+} from './proof.actions.ts'
 import {buildFactorResetNotices} from './reset.page.ts'
-import {reauthenticationPath, requireRecentAuthentication, showRecoveryCodes, type MfaContext, loadMfaContext} from './visit.ts'
 
 const codeFields = {code: field.custom({kind: 'text'}, requiredText(60).transform(normaliseFactorCode))}
 const code = {name: 'code', autocomplete: 'one-time-code', max: 60} as const
 
 /** The view model shared by all steps. A typed code is never echoed back. */
-function stepPage(ctx: Ctx, visit: MfaContext, step: keyof typeof mfaStepHandlers, fields: FieldDefinition[], formState: FormState) {
+function stepPage(
+  ctx: Ctx,
+  visit: MfaContext,
+  step: keyof typeof mfaStepHandlers,
+  fields: FieldDefinition[],
+  formState: FormState,
+) {
   const t = translatorFor(ctx)
   const {atGate, to} = visit
   const submission = step === 'proof' ? null : newId()
@@ -85,14 +103,25 @@ async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   show(ctx, deps, 'mfa/proof', page, formState.status)
 }
 
-function authenticateFromForm(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: by}: MfaContext): Promise<SessionVerification> {
+function authenticateFromForm(
+  ctx: Ctx,
+  deps: Deps,
+  {session, factors, asking, atGate, caller: by}: MfaContext,
+): Promise<SessionVerification> {
   const {body} = ctx.state
   const caller = {...by, submission: null}
   if (readSubmittedText(ctx, 'answer'))
-    return transact(deps, caller, (tx) => authenticateWithPasskey(tx, session, readSubmittedText(ctx, 'answer'), asking))
+    return transact(deps, caller, (tx) =>
+      authenticateWithPasskey(tx, session, readSubmittedText(ctx, 'answer'), asking),
+    )
   if (factors.length > 0) return authenticateWithCode(deps, caller, session, parseFields(codeFields, body).code)
   if (atGate) return transact(deps, caller, (tx) => completeSignInWithoutFactor(tx, session))
-  return reauthenticateWithPassword(deps, caller, session, parseFields({password: signInFields.password}, body).password)
+  return reauthenticateWithPassword(
+    deps,
+    caller,
+    session,
+    parseFields({password: signInFields.password}, body).password,
+  )
 }
 
 async function submitProof(ctx: Ctx, deps: Deps): Promise<FormResult> {
@@ -145,14 +174,21 @@ async function submitPasskey(ctx: Ctx, deps: Deps): Promise<FormResult | null> {
   const {key, values} = describeDevice(ctx.get('User-Agent'))
   const name =
     parseFields({name: field.text(60, {optional: true})}, ctx.state.body).name ?? translatorFor(ctx)(key, values)
-  return addFactorAndRespond(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: readSubmittedText(ctx, 'answer'), name}, asking))
+  return addFactorAndRespond(ctx, deps, visit, (tx) =>
+    addPasskey(tx, session, {answer: readSubmittedText(ctx, 'answer'), name}, asking),
+  )
 }
 
 /**
  * Adds a second factor and shows any recovery codes created with it. A repeated submission redirects to the user's list
  * of factors.
  */
-async function addFactorAndRespond(ctx: Ctx, deps: Deps, visit: MfaContext, act: (tx: Tx) => Promise<AddFactorResult>): Promise<FormResult | null> {
+async function addFactorAndRespond(
+  ctx: Ctx,
+  deps: Deps,
+  visit: MfaContext,
+  act: (tx: Tx) => Promise<AddFactorResult>,
+): Promise<FormResult | null> {
   const added: AddFactorResult = {token: null, codes: null}
   const location = await transact(deps, visit.caller, async (tx) => {
     Object.assign(added, await act(tx))

@@ -1,7 +1,7 @@
 // Single sign-on through an OpenID Connect provider. The client library is loaded on first use.
 import {canSome, type Module, signOnProvider} from '#core'
 import {formRoute} from '#web'
-import {unlinkUnprovenRoleHolders, unlinkIdentitiesOnOwnerChange} from './sign-on.actions.ts'
+import {unlinkIdentitiesOnOwnerChange, unlinkUnprovenRoleHolders} from './sign-on.actions.ts'
 
 const routes = () => import('./sign-on.routes.ts')
 const ownLink = () => import('./own-link.routes.ts')

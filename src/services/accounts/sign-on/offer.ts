@@ -3,8 +3,8 @@
 import {type Deps, type Reader, signOnProvider} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
-import {listRoleHolderIds} from '../role-grant.store.ts'
-import {hashProviderIssuer, findSignOnLinkByAccount} from './sign-on.store.ts'
+import {listRoleHolderIds} from '../role-grant/role-grant.store.ts'
+import {findSignOnLinkByAccount, hashProviderIssuer} from './sign-on.store.ts'
 
 export const isPasswordSignInDisabled = async (db: Reader, today: string): Promise<boolean> =>
   (await readSetting(db, 'signOn.passwords', today)) === 'off'
@@ -17,7 +17,9 @@ export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/s
  */
 export async function buildSignOnButton({config, db, clock}: Deps, to: string) {
   const provider = signOnProvider(config)
-  return provider && {name: provider.name, href: signOnPath(to), only: await isPasswordSignInDisabled(db, clock.today())}
+  return (
+    provider && {name: provider.name, href: signOnPath(to), only: await isPasswordSignInDisabled(db, clock.today())}
+  )
 }
 
 /**
@@ -25,11 +27,19 @@ export async function buildSignOnButton({config, db, clock}: Deps, to: string) {
  * have no personnel file and were never linked to the provider.
  * @throws Refusal conflict
  */
-export async function assertPasswordSignInAllowed(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
+export async function assertPasswordSignInAllowed(
+  deps: Deps,
+  db: Reader,
+  account: {id: string; officialId: string | null},
+) {
   const provider = signOnProvider(deps.config)
   const today = deps.clock.today()
   if (!provider || !(await isPasswordSignInDisabled(db, today))) return
   if ((await listRoleHolderIds(db, 'administrator', today)).includes(account.id)) return
-  if (account.officialId === null && !(await findSignOnLinkByAccount(db, account.id, hashProviderIssuer(deps.keys, provider)))) return
+  if (
+    account.officialId === null &&
+    !(await findSignOnLinkByAccount(db, account.id, hashProviderIssuer(deps.keys, provider)))
+  )
+    return
   throw new Refusal('conflict', {key: 'signOn.passwordsOff', values: {name: provider.name}})
 }

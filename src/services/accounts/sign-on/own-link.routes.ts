@@ -3,13 +3,13 @@
 import {type Deps, type IdentityProvider, signOnProvider, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
-import {confirmButton, redirectAfterChange, formGroup, type Panel, type Routes} from '#web'
-import {requireSignedInAccount} from '../own-account.routes.ts'
-import {endAccountSessions} from '../session.store.ts'
+import {confirmButton, formGroup, type Panel, type Routes, redirectAfterChange} from '#web'
+import {requireSignedInAccount} from '../account/own-account.routes.ts'
+import {endAccountSessions} from '../session/session.store.ts'
+import {redirectToProvider} from './attempt.ts'
 import {unlinkIdentity} from './sign-on.actions.ts'
 import {createLinkingErrorHandler} from './sign-on.routes.ts'
-import {hasUnprovenLink, hashProviderIssuer, findSignOnLinkByAccount, findOpenAccount} from './sign-on.store.ts'
-import {redirectToProvider} from './visit.ts'
+import {findOpenAccount, findSignOnLinkByAccount, hashProviderIssuer, hasUnprovenLink} from './sign-on.store.ts'
 
 const path = '/account/sign-on'
 const action = `${path}/removal`
@@ -22,7 +22,9 @@ export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
     const provider = signOnProvider(deps.config)
     if (!provider || (await findSignOnLinkByAccount(deps.db, id, hashProviderIssuer(deps.keys, provider)))?.subjectHash)
       return redirectAfterChange(ctx, '/account')
-    await redirectToProvider(ctx, deps, provider, {to: '/account', linkTo: id}).catch(createLinkingErrorHandler(ctx, deps))
+    await redirectToProvider(ctx, deps, provider, {to: '/account', linkTo: id}).catch(
+      createLinkingErrorHandler(ctx, deps),
+    )
   })
   formGroup(router, deps, {messages: 'signOn.own', load: requireSignedInAccount, back: () => '/account'})('end', {
     postTo: action,
@@ -38,7 +40,12 @@ export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-export async function linkedIdentityCard({db, keys}: Deps, provider: IdentityProvider, id: string, lang: Lang): Promise<Panel> {
+export async function linkedIdentityCard(
+  {db, keys}: Deps,
+  provider: IdentityProvider,
+  id: string,
+  lang: Lang,
+): Promise<Panel> {
   const t = translator(lang)
   const {name} = provider
   const link = await findSignOnLinkByAccount(db, id, hashProviderIssuer(keys, provider))

@@ -103,7 +103,12 @@ export async function authorizationUrl(
 }
 
 /** Verifies the callback URL `at` and returns the person who signed in. @throws ProviderFault */
-export async function verifyProviderCallback(provider: IdentityProvider, at: URL, checks: OidcChecks, watch: SignOnStepListener = () => {}): Promise<ProviderIdentity> {
+export async function verifyProviderCallback(
+  provider: IdentityProvider,
+  at: URL,
+  checks: OidcChecks,
+  watch: SignOnStepListener = () => {},
+): Promise<ProviderIdentity> {
   let step: SignOnStep = 'discovery'
   try {
     const known = await discover(provider)
@@ -130,7 +135,11 @@ export async function verifyProviderCallback(provider: IdentityProvider, at: URL
   }
 }
 
-function readIdentityFromClaims({nationalIdClaim: claim}: IdentityProvider, token: oidc.IDToken, more: Record<string, unknown>): ProviderIdentity {
+function readIdentityFromClaims(
+  {nationalIdClaim: claim}: IdentityProvider,
+  token: oidc.IDToken,
+  more: Record<string, unknown>,
+): ProviderIdentity {
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
   // The email address and its flag must come from the same response.
   const {email, email_verified, xms_edov} = token.email === undefined ? more : token
@@ -156,7 +165,9 @@ const redactSecrets = ({clientSecret}: IdentityProvider, text: string): string =
 type ErrorCause = {message?: string; code?: unknown; error?: unknown; status?: number; cause?: unknown}
 
 const listErrorCauses = (error: unknown): ErrorCause[] =>
-  typeof error === 'object' && error !== null ? [error, ...listErrorCauses((error as ErrorCause).cause)].slice(0, 6) : []
+  typeof error === 'object' && error !== null
+    ? [error, ...listErrorCauses((error as ErrorCause).cause)].slice(0, 6)
+    : []
 
 /** Classifies an error by its text; the first match wins. */
 const reasons: [FaultReason, RegExp][] = [

@@ -4,8 +4,8 @@
 import {
   type Caller,
   type Deps,
-  isDuplicateKeyError,
   type IdentityProvider,
+  isDuplicateKeyError,
   type Reader,
   type RecordedEvent,
   type Tx,
@@ -15,37 +15,52 @@ import {
 import {blindIndex, conflict, invalidField, newId} from '#lib'
 import {accountOfConfirmedAddress, queueMail} from '#services/mail'
 import {fullName, nationalIdPurpose} from '#thai'
-import {writeAccount} from '../account.actions.ts'
+import {writeAccount} from '../account/account.actions.ts'
 import {findOfficialWithoutAccount, loadTakenAccountNames} from '../invitation/invitation.store.ts'
 import {generateAccountName} from '../invitation/invitation.ts'
-import {endAccountSessions} from '../session.store.ts'
-import {buildOwnerCaller, type BrowserInfo, type SignInResult, signIn, startSession} from '../sign-in.actions.ts'
+import {endAccountSessions} from '../session/session.store.ts'
+import {
+  type BrowserInfo,
+  buildOwnerCaller,
+  type SignInResult,
+  signIn,
+  startSession,
+} from '../sign-in/sign-in.actions.ts'
 import type {ProviderIdentity} from './provider.ts'
 import {
-  findAccountIdByNationalId,
-  listRoleHoldersWithUnprovenLink,
   endSignOnLinks,
-  type IdentityMatchMethod,
-  hashProviderIssuer,
+  everHadRoleOrMandate,
+  findAccountIdByNationalId,
+  findOpenAccount,
   findSignOnLinkByAccount,
   findSignOnLinkBySubject,
-  findOpenAccount,
-  replaceSignOnLink,
+  hashProviderIssuer,
   hashProviderSubject,
-  everHadRoleOrMandate,
+  type IdentityMatchMethod,
+  listRoleHoldersWithUnprovenLink,
+  replaceSignOnLink,
 } from './sign-on.store.ts'
 
 /**
  * The account that matches a provider identity. `next` is `signInWithProvider` if they are already linked, `link` if they can be
  * linked now, and `linkIdentityWithPassword` if the account's password is required first.
  */
-export type SignOnMatch = {accountId: string; subjectHash: string; foundBy: IdentityMatchMethod; next: 'enter' | 'link' | 'prove'}
+export type SignOnMatch = {
+  accountId: string
+  subjectHash: string
+  foundBy: IdentityMatchMethod
+  next: 'enter' | 'link' | 'prove'
+}
 
 /**
  * Finds the open account for a provider identity. Returns null if there is none, or if the national ID and the email
  * address match different accounts.
  */
-export async function matchIdentityToAccount(deps: Deps, provider: IdentityProvider, person: ProviderIdentity): Promise<SignOnMatch | null> {
+export async function matchIdentityToAccount(
+  deps: Deps,
+  provider: IdentityProvider,
+  person: ProviderIdentity,
+): Promise<SignOnMatch | null> {
   const {db, keys} = deps
   const subjectHash = hashProviderSubject(keys, provider, person.subject)
   const link = await findSignOnLinkBySubject(db, subjectHash)
@@ -56,7 +71,10 @@ export async function matchIdentityToAccount(deps: Deps, provider: IdentityProvi
   if (link?.proven) return {...match, next: 'enter'}
   if (await everHadRoleOrMandate(db, accountId)) return {...match, next: 'prove'}
   if (link) return {...match, next: 'enter'}
-  return {...match, next: (await findSignOnLinkByAccount(db, accountId, hashProviderIssuer(keys, provider))) ? 'prove' : 'link'}
+  return {
+    ...match,
+    next: (await findSignOnLinkByAccount(db, accountId, hashProviderIssuer(keys, provider))) ? 'prove' : 'link',
+  }
 }
 
 /**
@@ -64,7 +82,12 @@ export async function matchIdentityToAccount(deps: Deps, provider: IdentityProvi
  * session may have been left unattended or opened by a national ID alone.
  * @throws Refusal conflict if the identity belongs to another account
  */
-export async function matchIdentityToOwnAccount(deps: Deps, provider: IdentityProvider, person: ProviderIdentity, accountId: string): Promise<SignOnMatch> {
+export async function matchIdentityToOwnAccount(
+  deps: Deps,
+  provider: IdentityProvider,
+  person: ProviderIdentity,
+  accountId: string,
+): Promise<SignOnMatch> {
   const subjectHash = hashProviderSubject(deps.keys, provider, person.subject)
   const found = (await findSignOnLinkBySubject(deps.db, subjectHash)) ?? (await findByNationalIdOrEmail(deps, person))
   if (found && found.accountId !== accountId) throw conflict('signOn.own.taken')
@@ -87,7 +110,12 @@ export const findOfficialToProvision = async ({db, keys}: Deps, {nationalId}: Pr
  * Creates an account without roles for an official in the personnel register who signs on without an invitation, and
  * returns the match. Returns null for anyone else.
  */
-export async function provisionAccountOnSignOn(deps: Deps, caller: Caller, provider: IdentityProvider, person: ProviderIdentity) {
+export async function provisionAccountOnSignOn(
+  deps: Deps,
+  caller: Caller,
+  provider: IdentityProvider,
+  person: ProviderIdentity,
+) {
   // An identity linked to a closed account gets no new account, whichever national ID the provider now reports.
   if (await findSignOnLinkBySubject(deps.db, hashProviderSubject(deps.keys, provider, person.subject))) return null
   const official = await findOfficialToProvision(deps, person)
@@ -108,7 +136,13 @@ async function requireOpenAccount(db: Reader, accountId: string) {
 }
 
 /** Signs in a user whom the provider has authenticated, and links the identity to the account on first use. */
-export async function signInWithProvider(deps: Deps, caller: Caller, provider: IdentityProvider, match: SignOnMatch, browser: BrowserInfo) {
+export async function signInWithProvider(
+  deps: Deps,
+  caller: Caller,
+  provider: IdentityProvider,
+  match: SignOnMatch,
+  browser: BrowserInfo,
+) {
   return transact(deps, buildOwnerCaller(caller, await requireOpenAccount(deps.db, match.accountId)), async (tx) => {
     const owner = await requireOpenAccount(tx.db, match.accountId)
     if (match.next === 'link') await linkIdentity(deps, tx, provider, match)
@@ -134,12 +168,19 @@ export const linkIdentityWithPassword = (
     await linkIdentity(deps, tx, provider, match)
   })
 
-async function linkIdentity(deps: Deps, tx: Tx, provider: IdentityProvider, {next, ...match}: SignOnMatch): Promise<void> {
+async function linkIdentity(
+  deps: Deps,
+  tx: Tx,
+  provider: IdentityProvider,
+  {next, ...match}: SignOnMatch,
+): Promise<void> {
   const proven = next === 'prove'
   const issuerHash = hashProviderIssuer(deps.keys, provider)
-  await replaceSignOnLink(tx.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: tx.now}).catch((error) => {
-    throw isDuplicateKeyError(error) ? conflict('signOn.fault.stale') : error
-  })
+  await replaceSignOnLink(tx.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: tx.now}).catch(
+    (error) => {
+      throw isDuplicateKeyError(error) ? conflict('signOn.fault.stale') : error
+    },
+  )
   const {accountId, foundBy} = match
   const {name} = provider
   // The event types differ, because access to dockets treats an identity linked without the password like the use of a

@@ -3,16 +3,32 @@
 
 import {type Deps, type IdentityProvider, signOnProvider, transact} from '#core'
 import {conflict, forbidden, orNotFound, Refusal, refusalHttpStatus} from '#lib'
-import {type Ctx, type FormResult, redirectAfterChange, type FormState, formModel, parseFields, show, translatorFor, wantsJson} from '#web'
+import {
+  type Ctx,
+  type FormResult,
+  type FormState,
+  formModel,
+  parseFields,
+  redirectAfterChange,
+  show,
+  translatorFor,
+  wantsJson,
+} from '#web'
 import {buildRefusalNotice} from '../form-page.ts'
-import {readBrowserInfo, setSignInCookies} from '../session-cookie.ts'
-import {withRetryAfter} from '../sign-in.routes.ts'
-import {toSafeRedirectPath, signInFields, signInWidgets} from '../sign-in.ts'
+import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
+import {withRetryAfter} from '../sign-in/sign-in.routes.ts'
+import {signInFields, signInWidgets, toSafeRedirectPath} from '../sign-in/sign-in.ts'
+import {readCallbackUrl, readSignOnAttempt, redirectToProvider, type SignOnAttempt, setSignOnCookie} from './attempt.ts'
 import {isPasswordSignInDisabled, signOnPath} from './offer.ts'
 import {ProviderFault, verifyProviderCallback} from './provider.ts'
-import {provisionAccountOnSignOn, signInWithProvider, matchIdentityToAccount, matchIdentityToOwnAccount, linkIdentityWithPassword} from './sign-on.actions.ts'
+import {
+  linkIdentityWithPassword,
+  matchIdentityToAccount,
+  matchIdentityToOwnAccount,
+  provisionAccountOnSignOn,
+  signInWithProvider,
+} from './sign-on.actions.ts'
 import {finishSignOnTrial} from './trial.routes.ts'
-import {redirectToProvider, readCallbackUrl, setSignOnCookie, type SignOnAttempt, readSignOnAttempt} from './visit.ts'
 
 function requireProvider({config}: Deps): IdentityProvider {
   return orNotFound(signOnProvider(config))
@@ -51,7 +67,9 @@ async function completeSignOn(ctx: Ctx, deps: Deps, attempt: SignOnAttempt): Pro
   await transact(deps, {...caller, submission: attempt.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? staleSignOnRefusal() : error
   })
-  const match = (await matchIdentityToAccount(deps, provider, person)) ?? (await provisionAccountOnSignOn(deps, caller, provider, person))
+  const match =
+    (await matchIdentityToAccount(deps, provider, person)) ??
+    (await provisionAccountOnSignOn(deps, caller, provider, person))
   if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
   if (match.next === 'prove') {
     setSignOnCookie(ctx, deps, {...attempt, match})
@@ -149,7 +167,9 @@ export async function submitSignOnPassword(ctx: Ctx, deps: Deps): Promise<FormRe
   const {match, to} = readSignOnAttempt(ctx, deps) ?? {}
   if (!match || !to) throw staleSignOnRefusal()
   const typed = parseFields(signInFields, ctx.state.body)
-  const signed = await withRetryAfter(ctx, () => linkIdentityWithPassword(deps, ctx.state.caller, provider, match, typed, readBrowserInfo(ctx)))
+  const signed = await withRetryAfter(ctx, () =>
+    linkIdentityWithPassword(deps, ctx.state.caller, provider, match, typed, readBrowserInfo(ctx)),
+  )
   setSignOnCookie(ctx, deps, null)
   setSignInCookies(ctx, deps.config, signed)
   return {location: to, flash: linkedMessage(provider)}

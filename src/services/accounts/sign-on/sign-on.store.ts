@@ -24,7 +24,8 @@ declare module '#core' {
   }
 }
 
-export const hashProviderIssuer = (keys: Keys, {issuer}: IdentityProvider): string => blindIndex(keys, 'sign-on.issuer', issuer)
+export const hashProviderIssuer = (keys: Keys, {issuer}: IdentityProvider): string =>
+  blindIndex(keys, 'sign-on.issuer', issuer)
 
 export const hashProviderSubject = (keys: Keys, {issuer}: IdentityProvider, subject: string): string =>
   blindIndex(keys, 'sign-on.subject', `${issuer} ${subject}`)

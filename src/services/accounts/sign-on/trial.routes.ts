@@ -3,12 +3,19 @@
 import {canSome, type Deps, type IdentityProvider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
-import {type Ctx, redirectAfterChange, fact, pageHead, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, pageHead, type Routes, redirectAfterChange, show, translatorFor} from '#web'
+import {readCallbackUrl, redirectToProvider, type SignOnAttempt, signOnRedirectUri} from './attempt.ts'
 import {isPasswordSignInDisabled} from './offer.ts'
-import {type ProviderIdentity, ProviderFault, type SignOnStep, signOnSteps, type SignOnStepListener, verifyProviderCallback} from './provider.ts'
-import {matchIdentityToAccount, findOfficialToProvision} from './sign-on.actions.ts'
-import {countLinkedAccounts, hashProviderIssuer, findOpenAccount} from './sign-on.store.ts'
-import {redirectToProvider, readCallbackUrl, signOnRedirectUri, type SignOnAttempt} from './visit.ts'
+import {
+  ProviderFault,
+  type ProviderIdentity,
+  type SignOnStep,
+  type SignOnStepListener,
+  signOnSteps,
+  verifyProviderCallback,
+} from './provider.ts'
+import {findOfficialToProvision, matchIdentityToAccount} from './sign-on.actions.ts'
+import {countLinkedAccounts, findOpenAccount, hashProviderIssuer} from './sign-on.store.ts'
 
 export const oidcEnvVariables = {
   issuer: 'OIDC_ISSUER',
@@ -49,8 +56,13 @@ export async function finishSignOnTrial(ctx: Ctx, deps: Deps, visit: SignOnAttem
   if (requireAdministrator(ctx) !== visit.trialOf || !provider) throw notFound()
   const t = translatorFor(ctx)
   const seen: StepResults = new Map()
-  const rows = await verifyProviderCallback(provider, readCallbackUrl(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
-    async (person) => [...signOnSteps.map((step) => buildPassedRow(step, seen, t)), await matchRow(deps, provider, person, t)],
+  const rows = await verifyProviderCallback(provider, readCallbackUrl(ctx, deps), visit, (step, values) =>
+    seen.set(step, values),
+  ).then(
+    async (person) => [
+      ...signOnSteps.map((step) => buildPassedRow(step, seen, t)),
+      await matchRow(deps, provider, person, t),
+    ],
     (error) => buildFailedTrialRows(error, seen, t),
   )
   await showProvider(ctx, deps, rows)
@@ -87,7 +99,12 @@ function buildFailedTrialRows(fault: unknown, seen: StepResults, t: Translate): 
   ]
 }
 
-async function matchRow(deps: Deps, provider: IdentityProvider, person: ProviderIdentity, t: Translate): Promise<TrialRow> {
+async function matchRow(
+  deps: Deps,
+  provider: IdentityProvider,
+  person: ProviderIdentity,
+  t: Translate,
+): Promise<TrialRow> {
   const {nationalId, email} = person
   const claim = provider.nationalIdClaim
   const match = await matchIdentityToAccount(deps, provider, person)

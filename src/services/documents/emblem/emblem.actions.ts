@@ -1,8 +1,8 @@
 import type {Tx} from '#core'
 import {invalid, invalidField} from '#lib'
-import {cleanUploads, validateUploads, setFileCategory, storeFile} from '#services/files'
+import {cleanUploads, setFileCategory, storeFile, validateUploads} from '#services/files'
 import type {Upload} from '#web'
-import {emblemRecord, emblemsInUse, activeEmblemCategory} from './emblem.store.ts'
+import {activeEmblemCategory, emblemRecord, emblemsInUse} from './emblem.store.ts'
 import {measurePicture} from './picture.ts'
 
 export const emblemKinds = ['png', 'jpg'] as const
@@ -20,7 +20,8 @@ async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
   const picture = cleaned?.isClean ? measurePicture(cleaned.bytes) : null
   if (!cleaned || !picture?.width || !picture.height) throw invalidField('picture', 'emblem.problem.damaged')
   const {bytes} = cleaned
-  if (bytes.length > maxEmblemKilobytes * 1024) throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes: maxEmblemKilobytes})
+  if (bytes.length > maxEmblemKilobytes * 1024)
+    throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes: maxEmblemKilobytes})
   const {width, height} = picture
   if (Math.max(width / height, height / width) > maxAspectRatio) throw invalidField('picture', 'emblem.problem.shape')
   return storeFile(tx, {...emblemRecord, ...upload, bytes, category: activeEmblemCategory})

@@ -18,7 +18,11 @@ export function emblemRoutes(router: Routes, deps: Deps): void {
   form('change', {
     path: emblemPath,
     fields: {
-      picture: field.file({accept: buildAcceptAttribute(emblemKinds), optional: true, limits: {mb: maxEmblemKilobytes / 1000}}),
+      picture: field.file({
+        accept: buildAcceptAttribute(emblemKinds),
+        optional: true,
+        limits: {mb: maxEmblemKilobytes / 1000},
+      }),
       keepGap: field.checkbox(),
     },
     widgets: ({emblemId}) => (emblemId ? {} : {keepGap: null}),

@@ -12,7 +12,9 @@ export const emblemRecordIds = (db: Reader) =>
 
 /** Lists the emblem files marked as in use. Simultaneous uploads can leave several, in which case the last applies. */
 export const emblemsInUse = async (db: Reader) =>
-  (await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)).filter(({category}) => category === activeEmblemCategory)
+  (await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)).filter(
+    ({category}) => category === activeEmblemCategory,
+  )
 
 export const currentEmblemId = async (db: Reader): Promise<string | null> => (await emblemsInUse(db)).at(-1)?.id ?? null
 

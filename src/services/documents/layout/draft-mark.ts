@@ -1,5 +1,5 @@
 // Adds and removes the mark that distinguishes a draft from the copy for signing.
-import {type DocumentElement, childElements, hasClass, containsClass, newElement, getNodeText} from '../elements.ts'
+import {childElements, containsClass, type DocumentElement, getNodeText, hasClass, newElement} from '../elements.ts'
 
 /** Whether an element is a draft mark that the template itself prints in the document's head. */
 const isOwnMark = (node: DocumentElement): boolean =>

@@ -1,6 +1,6 @@
 // Completes the head of a rendered document with the elements that the regulation on official correspondence requires.
 import type {Urgency} from '../body.ts'
-import {type DocumentElement, childElements, hasClass, newElement, replaceElements, getNodeText} from '../elements.ts'
+import {childElements, type DocumentElement, getNodeText, hasClass, newElement, replaceElements} from '../elements.ts'
 
 type HeadOptions = {emblemId: string | null; phone: string; urgency?: Urgency | undefined}
 

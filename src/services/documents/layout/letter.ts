@@ -1,5 +1,5 @@
 // Writes the foot and the cited dates of a freshly rendered letter as the regulation on correspondence does.
-import {type DocumentElement, type DocumentNode, hasClass, containsClass, replaceElements} from '../elements.ts'
+import {containsClass, type DocumentElement, type DocumentNode, hasClass, replaceElements} from '../elements.ts'
 
 /** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */
 export const withShortCitedDates = (text: string): string =>

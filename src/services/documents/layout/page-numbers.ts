@@ -1,5 +1,5 @@
 // One sheet can hold several letters and the signer's notes. Each of these documents counts its own pages.
-import {type DocumentElement, childElements, hasClass, newElement} from '../elements.ts'
+import {childElements, type DocumentElement, hasClass, newElement} from '../elements.ts'
 
 /**
  * The CSS classes that identify a separate document. An annex has none of them, so it continues its document's page

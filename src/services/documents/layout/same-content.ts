@@ -1,6 +1,6 @@
 // Decides whether a document says the same as its archived copy, which an earlier release may have laid out differently.
 import {cleanText} from '#thai'
-import {type DocumentElement, type DocumentNode, childElements, hasClass} from '../elements.ts'
+import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {formatHeadDate, isHeadDate} from './head.ts'
 import {withShortCitedDates} from './letter.ts'
 
@@ -23,6 +23,8 @@ function extractContent(node: DocumentNode): string {
   return ['td', 'th'].includes(node.tag) ? `\n|\n${text}` : `\n${text}\n`
 }
 
-const toComparableText = (main: DocumentElement): string => extractContent(main).split('\n').map(cleanText).filter(Boolean).join('\n')
+const toComparableText = (main: DocumentElement): string =>
+  extractContent(main).split('\n').map(cleanText).filter(Boolean).join('\n')
 
-export const hasSameContent = (one: DocumentElement, other: DocumentElement): boolean => toComparableText(one) === toComparableText(other)
+export const hasSameContent = (one: DocumentElement, other: DocumentElement): boolean =>
+  toComparableText(one) === toComparableText(other)

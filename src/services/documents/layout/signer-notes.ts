@@ -2,7 +2,7 @@
 
 import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
-import {type DocumentElement, childElements, hasClass, containsClass, newElement, pageBreak} from '../elements.ts'
+import {childElements, containsClass, type DocumentElement, hasClass, newElement, pageBreak} from '../elements.ts'
 
 /** A note shown beside a document. It is never archived or emailed. */
 export type DocumentNote = {
@@ -32,7 +32,11 @@ function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
  * Adds the notes for the signer below the signature. They go on a separate, detachable page for a letter, order or
  * announcement, which leaves the office, and for an archived document, which must not change.
  */
-export function withSignerNotes(main: DocumentElement, notes: readonly DocumentNote[], isArchived = false): DocumentElement {
+export function withSignerNotes(
+  main: DocumentElement,
+  notes: readonly DocumentNote[],
+  isArchived = false,
+): DocumentElement {
   const texts = new Set(notes.flatMap(({forSigner}) => forSigner ?? []))
   if (texts.size === 0) return main
   const hasOwnPage = isArchived || containsClass(main, 'garuda-room') || containsClass(main, 'letter-date')

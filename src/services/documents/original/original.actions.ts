@@ -2,13 +2,13 @@ import type {Caller, Deps, Reader, Tx} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Day} from '#thai'
-import {loadDocumentEdition, listDocumentEditions} from '../issued.store.ts'
+import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {type Authorship, documentTemplates} from '../template.ts'
 import {type OriginalInput, scanKinds} from './original.fields.ts'
-import {insertOriginal, findSignedOriginal, replaceScan, updateOriginal} from './original.store.ts'
-import {hasBlankNumber, canOpenEditionScan} from './original.ts'
+import {findSignedOriginal, insertOriginal, replaceScan, updateOriginal} from './original.store.ts'
+import {canOpenEditionScan, hasBlankNumber} from './original.ts'
 
 type RegistryNumber = {letter: string | null; signedOn: Day | null}
 type Changes = OriginalInput & {
@@ -22,7 +22,13 @@ type Changes = OriginalInput & {
  * Creates or updates the details of a signed original and records the audit event. A replaced or removed scan is no
  * longer shown, but stays stored until its record is destroyed.
  */
-export async function saveSignedOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
+export async function saveSignedOriginal(
+  tx: Tx,
+  {keys}: Deps,
+  id: string,
+  record: Authorship['record'],
+  changes: Changes,
+) {
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
   const before = await findSignedOriginal(tx.db, id)
   const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
@@ -105,7 +111,8 @@ export async function recordSignedOriginal(
   const saved = forRecord
     ? {...changes, signerChanges: changes.signerChanges ?? original?.signerChanges}
     : {...changes, numbered: {letter, signedOn: letter && signedOn}}
-  if (!forRecord || original || saved.scan || saved.signerChanges) await saveSignedOriginal(tx, deps, row.id, record, saved)
+  if (!forRecord || original || saved.scan || saved.signerChanges)
+    await saveSignedOriginal(tx, deps, row.id, record, saved)
   if (original?.fileId && (changes.scan || changes.removeScan))
     await replaceScan(tx.db, original.fileId, (await findSignedOriginal(tx.db, row.id))?.fileId ?? null)
   // The number comes last, so that both the edition that was signed and the numbered edition have the original.

@@ -5,7 +5,7 @@ import {notFound, orNotFound} from '#lib'
 import {fileById, readFileName, sendFile} from '#services/files'
 import {type Ctx, translatorFor} from '#web'
 import {type EditionSummary, loadDocumentEdition} from '../issued.store.ts'
-import {type DocumentNote, currentPathWithQuery} from '../show-document.ts'
+import {currentPathWithQuery, type DocumentNote} from '../show-document.ts'
 import type {IssuedDocumentTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
 import {findSignedOriginal} from './original.store.ts'
@@ -41,7 +41,12 @@ export async function sendScanFile(ctx: Ctx, deps: Deps, fileId: string): Promis
 }
 
 /** Describes the original of the shown edition. A scan in the archive takes the place of scans that are stored elsewhere. */
-export async function buildSignedOriginalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, editions: EditionSummary[]): Promise<DocumentNote[]> {
+export async function buildSignedOriginalNotes(
+  ctx: Ctx,
+  deps: Deps,
+  shown: ShownEdition,
+  editions: EditionSummary[],
+): Promise<DocumentNote[]> {
   const notes = await archivedNotes(ctx, deps, shown, editions)
   if ((await findSignedOriginal(deps.db, shown.row.id))?.fileId) return notes
   const {ability} = ctx.state.caller
@@ -59,13 +64,22 @@ export async function buildSignedOriginalNotes(ctx: Ctx, deps: Deps, shown: Show
  * Builds the notes on an edition's archived scan and signer's changes. A corrected edition without its own original
  * refers to the latest earlier edition that has one.
  */
-async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: EditionSummary[]): Promise<DocumentNote[]> {
+async function archivedNotes(
+  ctx: Ctx,
+  {db}: Deps,
+  shown: ShownEdition,
+  editions: EditionSummary[],
+): Promise<DocumentNote[]> {
   const t = translatorFor(ctx)
   const {template, row, author} = shown
   for (const {id, edition} of editions.filter((each) => each.edition <= row.edition).reverse()) {
     const {fileId, signerChanges} = (await findSignedOriginal(db, id)) ?? {}
     if (!fileId && !signerChanges) continue
-    const mayOpen = canOpenEditionScan(template, await loadDocumentEdition(db, row.kind, row.subjectId, edition), author)
+    const mayOpen = canOpenEditionScan(
+      template,
+      await loadDocumentEdition(db, row.kind, row.subjectId, edition),
+      author,
+    )
     const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
     const href = refusal ? null : currentPathWithQuery(ctx, {edition: String(edition), as: 'scan'})
     const scan = {text: t(refusal ?? 'original.note.scan'), href}

@@ -4,7 +4,7 @@ import {field, formGroup, type Routes} from '#web'
 import {originalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEditionForAuthor, recordSignedOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {unusualDateQuestions, duplicateNumberQuestions, readPrintedDate} from './original.ts'
+import {duplicateNumberQuestions, readPrintedDate, unusualDateQuestions} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []

@@ -4,13 +4,13 @@ import type {Reader} from '#core'
 import type {Message} from '#lib'
 import {arabicDigits, type Day, daysBetween, formatDay, readThaiDate} from '#thai'
 import {
+  childElements,
   type DocumentElement,
   type DocumentNode,
-  childElements,
+  getNodeText,
   hasClass,
   hasSecrecyMark,
   newElement,
-  getNodeText,
 } from '../elements.ts'
 import {readArchivedModel} from '../frozen-content.ts'
 import {issuedDocumentById} from '../issued.store.ts'
@@ -20,7 +20,7 @@ import {parseSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
 import {listWithheldPassages} from '../withheld.ts'
-import {letterNumbersOfYear, findSignedOriginal} from './original.store.ts'
+import {findSignedOriginal, letterNumbersOfYear} from './original.store.ts'
 
 /**
  * Extracts the registry numbers that follow ที่ ('No.') in the head of a letter, memorandum or order. Numbers left
@@ -126,7 +126,11 @@ export async function duplicateNumberQuestions(
  * Whether a reader of an edition may also open its scan and read the signer's changes. A scan cannot be redacted, so
  * for a confidential or partly withheld document it is limited to authors who may read everything.
  */
-export function canOpenEditionScan(template: DocumentTemplate, {sheet}: IssuedDocumentTable, author: Authorship | null) {
+export function canOpenEditionScan(
+  template: DocumentTemplate,
+  {sheet}: IssuedDocumentTable,
+  author: Authorship | null,
+) {
   const passages = listWithheldPassages(sheet)
   if (!author) return passages.length === 0 && !template.hasPrivateScan && !hasSecrecyMark(parseSheet(sheet))
   return passages.every(({name}) => author.may?.(name) || author.fill?.[name] !== undefined)

@@ -1,7 +1,7 @@
 // The number and the signer's changes of a document whose scan is stored elsewhere, such as with its approval request.
 import type {Deps, Reader, Tx} from '#core'
 import {childElements, hasClass} from '../elements.ts'
-import {loadDocumentEdition, listDocumentEditions} from '../issued.store.ts'
+import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {emptyLayout} from '../layout/stationery.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
@@ -13,7 +13,9 @@ import {hasBlankNumber} from './original.ts'
 export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
   if (template.hasReplaceableNumber) return true
   const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
-  return drawn !== null && hasBlankNumber(parseSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
+  return (
+    drawn !== null && hasBlankNumber(parseSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
+  )
 }
 
 /**

@@ -5,7 +5,7 @@ import type {Upload} from '#web'
 import {saveSignedOriginal} from '../original/original.actions.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {editableDocuments} from '../wording/editable.ts'
-import {insertWording, findCustomWording} from '../wording/wording.store.ts'
+import {findCustomWording, insertWording} from '../wording/wording.store.ts'
 import {insertSignedCopy, listSignedCopies} from './signed-copy.store.ts'
 
 type DocumentAddress = {name: string; subjectId: string}

@@ -8,7 +8,7 @@ import {type DocumentPeriod, periodQuery} from '../period.ts'
 import {type DocumentNote, type DocumentSheet, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {findCustomWording} from '../wording/wording.store.ts'
-import {type SignedCopy, listSignedCopies} from './signed-copy.store.ts'
+import {listSignedCopies, type SignedCopy} from './signed-copy.store.ts'
 
 export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: Translate): string {
   const label = letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})

@@ -4,7 +4,7 @@ import {hash} from 'node:crypto'
 import type {Reader, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {listDocumentEditions, insertIssuedDocument} from '../issued.store.ts'
+import {insertIssuedDocument, listDocumentEditions} from '../issued.store.ts'
 
 /** The copies have a kind of their own in the archive, so that they do not count as editions of the document. */
 const archiveKind = (name: string): string => `signed-${name}`

@@ -10,11 +10,11 @@ import {
   TextRun,
 } from 'docx'
 import {textWidth} from '../column-widths.ts'
-import {type DocumentElement, childElements, hasClass, getNodeText} from '../elements.ts'
-import {cm, firstLineIndent, letterEmblemHeight, fontSizes, memoEmblemHeight} from '../page-setup.ts'
-import {type WordBlock, keepWithPrevious, narrowGap, keepOnOnePage} from './word-flow.ts'
-import {toTabSeparatedRuns, buildEmblemImageRun, toWordLines, type RunStyle} from './word-runs.ts'
-import {layOutSideBySide, estimateLetterWidth, toWordTable} from './word-table.ts'
+import {childElements, type DocumentElement, getNodeText, hasClass} from '../elements.ts'
+import {cm, firstLineIndent, fontSizes, letterEmblemHeight, memoEmblemHeight} from '../page-setup.ts'
+import {keepOnOnePage, keepWithPrevious, narrowGap, type WordBlock} from './word-flow.ts'
+import {buildEmblemImageRun, type RunStyle, toTabSeparatedRuns, toWordLines} from './word-runs.ts'
+import {estimateLetterWidth, layOutSideBySide, toWordTable} from './word-table.ts'
 
 /** The layout context of a block: its available width, text style and paragraph format. */
 export type BlockLayout = {width: number; manner: RunStyle; format?: IParagraphOptions}
@@ -30,7 +30,9 @@ const paragraphBlock = (paragraph: IParagraphOptions): WordBlock => ({paragraph}
  * @throws Error if an element is not allowed at its position
  */
 export const toWordBlocks = (nodes: readonly DocumentElement[], place: BlockLayout): WordBlock[] =>
-  nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? keepWithPrevious(convertElement(node, place)) : convertElement(node, place)))
+  nodes.flatMap((node, at) =>
+    isClosing(node, nodes[at + 1]) ? keepWithPrevious(convertElement(node, place)) : convertElement(node, place),
+  )
 
 /**
  * Whether an element is a signature or belongs under one, and so must not start a page. `sheet.css` lists the same
@@ -80,7 +82,10 @@ function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   if (name === 'sign-line') return signature(node, place)
   if (name === 'sign-lines') return layOutSideBySide(childElements(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')
-    return [paragraphBlock({...narrowGap, ...keepTogether}), ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cm(3.4)])]
+    return [
+      paragraphBlock({...narrowGap, ...keepTogether}),
+      ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cm(3.4)]),
+    ]
   return inner()
 }
 
@@ -139,7 +144,8 @@ function withoutLastBreak(node: DocumentElement): DocumentElement {
 }
 
 /** A line across the page. */
-const horizontalRule = () => paragraphBlock({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
+const horizontalRule = () =>
+  paragraphBlock({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
 
 function convertHeading(node: DocumentElement, isName: boolean): WordBlock[] {
   const format: IParagraphOptions = isName
@@ -164,7 +170,9 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
       return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
     case 'sign-foot':
       // The lines make one paragraph, so that a page break cannot part them.
-      return [paragraphBlock({children: toTabSeparatedRuns([node], {...manner, size: fontSizes.table}), keepLines: true})]
+      return [
+        paragraphBlock({children: toTabSeparatedRuns([node], {...manner, size: fontSizes.table}), keepLines: true}),
+      ]
     case 'urgency':
       return paragraphs(node, {size: fontSizes.urgency, bold: true}, {style: 'Urgency', ...keepTogether})
     case 'draft-mark':
@@ -183,7 +191,9 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
     case 'letter-line': {
       const middle = Math.round(width / 2)
       const stops = name === 'letter-line' ? letterStops(node, middle) : memoStops(middle)
-      return [paragraphBlock({children: toTabSeparatedRuns(node.children, manner), ...stops, spacing: {after: gap / 2}})]
+      return [
+        paragraphBlock({children: toTabSeparatedRuns(node.children, manner), ...stops, spacing: {after: gap / 2}}),
+      ]
     }
     case 'letter-date':
     case 'sign-sample':
@@ -243,7 +253,9 @@ function convertDefinitionList(list: DocumentElement, {width}: BlockLayout): Wor
     return {label, value}
   })
   const longest = Math.max(...rows.map(({label}) => textWidth(getNodeText(label))))
-  const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * estimateLetterWidth(fontSizes.text) + cm(0.5))))
+  const left = Math.round(
+    Math.min(width * 0.75, Math.max(cm(4), longest * estimateLetterWidth(fontSizes.text) + cm(0.5))),
+  )
   return rows.map(({label, value}, at) =>
     paragraphBlock({
       children: toTabSeparatedRuns([{...label, children: [{...label, tag: 'strong'}]}, value], {size: fontSizes.text}),
@@ -270,7 +282,10 @@ function convertManualList(list: DocumentElement): WordBlock[] {
   const step = cm(0.8)
   return childElements(list).map((item, at, {length}) => {
     const depth = Number(item.classes[0]?.replace('depth-', ''))
-    const hanging = Math.max(step, Math.round((textWidth(getNodeText(item.children[0] ?? '')) + 0.5) * estimateLetterWidth(fontSizes.text)))
+    const hanging = Math.max(
+      step,
+      Math.round((textWidth(getNodeText(item.children[0] ?? '')) + 0.5) * estimateLetterWidth(fontSizes.text)),
+    )
     const left = firstLineIndent + depth * step + hanging
     return paragraphBlock({
       children: toTabSeparatedRuns(item.children, {size: fontSizes.text}),

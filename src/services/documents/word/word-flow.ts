@@ -25,7 +25,8 @@ type Grid = {widths: number[]; rows: Row[]; lined: boolean}
  */
 export type WordBlock = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
 
-export const keepWithPrevious = ([first, ...rest]: WordBlock[]): WordBlock[] => (first ? [{...first, clings: true}, ...rest] : [])
+export const keepWithPrevious = ([first, ...rest]: WordBlock[]): WordBlock[] =>
+  first ? [{...first, clings: true}, ...rest] : []
 
 /** Keeps each paragraph with the next block, so that all the blocks move to a new page together. */
 export const keepOnOnePage = (blocks: WordBlock[]): WordBlock[] =>
@@ -119,7 +120,10 @@ function buildTable({widths, rows, lined}: Grid, keepWithNext: number): Table {
           new TableCell({
             ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
             ...(lined && {borders}),
-            children: layOutWordBlocks(blocks, head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0),
+            children: layOutWordBlocks(
+              blocks,
+              head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0,
+            ),
           }),
       ),
     })

@@ -89,7 +89,9 @@ export const toTabSeparatedRuns = (nodes: readonly DocumentNode[], manner: RunSt
     .filter((node) => typeof node !== 'string')
     .flatMap((node, at) => [
       ...(at > 0 ? pieceToRuns({tab: 'plain', size: manner.size}) : []),
-      ...toWordLines(node.children, manner).flatMap((line, row) => (row > 0 ? [new TextRun({break: 1}), ...line] : line)),
+      ...toWordLines(node.children, manner).flatMap((line, row) =>
+        row > 0 ? [new TextRun({break: 1}), ...line] : line,
+      ),
     ])
 
 function trimLine(line: Piece[], {white}: RunStyle): Piece[] {
@@ -133,7 +135,10 @@ export function buildQrImageRun(source: string, side = qrSide, floating?: IFloat
 const pixel = 15
 
 /** The office's emblem in its own proportions. `height` is in twentieths of a point. */
-export function buildEmblemImageRun({attributes: {src = '', alt = ''}}: DocumentElement, height: number): ParagraphChild {
+export function buildEmblemImageRun(
+  {attributes: {src = '', alt = ''}}: DocumentElement,
+  height: number,
+): ParagraphChild {
   const data = Buffer.from(src.slice(src.indexOf(',') + 1), 'base64')
   const picture = measurePicture(data)
   if (!picture) throw new Error('An emblem must be a PNG or JPEG picture, given as data')

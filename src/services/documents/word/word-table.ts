@@ -1,10 +1,10 @@
 // Lays out Word tables: with borders for data, or borderless to place elements side by side.
 import {AlignmentType} from 'docx'
 import {columnWidths, minTableWidth, textWidth} from '../column-widths.ts'
-import {type DocumentElement, type DocumentNode, childElements, hasClass} from '../elements.ts'
+import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {cm, fontSizes} from '../page-setup.ts'
-import {type WordBlock, cellPadding} from './word-flow.ts'
-import {toWordLines, type RunStyle} from './word-runs.ts'
+import {cellPadding, type WordBlock} from './word-flow.ts'
+import {type RunStyle, toWordLines} from './word-runs.ts'
 
 type BlockConverter = (nodes: readonly DocumentElement[], place: {width: number; manner: RunStyle}) => WordBlock[]
 

@@ -15,15 +15,23 @@ import {
   TextRun,
   TextWrappingType,
 } from 'docx'
-import {type DocumentElement, childElements, hasClass, getNodeText} from '../elements.ts'
+import {childElements, type DocumentElement, getNodeText, hasClass} from '../elements.ts'
 import type {Imprint} from '../imprint.ts'
 import {splitDocuments} from '../layout/page-numbers.ts'
-import {a4, cm, landscapeMargins, landscapeTextWidth, fontSizes, fontSizes as sizes, portraitMargins, portraitTextWidth} from '../page-setup.ts'
+import {
+  a4,
+  cm,
+  fontSizes,
+  landscapeMargins,
+  landscapeTextWidth,
+  portraitMargins,
+  portraitTextWidth,
+  fontSizes as sizes,
+} from '../page-setup.ts'
 import {toWordBlocks} from './word-blocks.ts'
 import {layOutWordBlocks, narrowGap} from './word-flow.ts'
 import {currentWordFont, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
-import {toWordLines, buildQrImageRun} from './word-runs.ts'
-
+import {buildQrImageRun, toWordLines} from './word-runs.ts'
 
 /** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
 const qrSide = 76

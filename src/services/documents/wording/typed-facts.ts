@@ -1,7 +1,7 @@
 // Finds the facts of a case that somebody has typed into a wording in place of their placeholders.
 import {arabicDigits} from '#thai'
 import {linesOfBlock} from '../body.ts'
-import {type PassageValues, listWithheldPassages, redactPassages, markWithheld} from '../withheld.ts'
+import {listWithheldPassages, markWithheld, type PassageValues, redactPassages} from '../withheld.ts'
 import {getPlaceholderValues, type Wording} from './wording.ts'
 
 type MayRead = (passage: string) => boolean
@@ -11,7 +11,9 @@ const normaliseForSearch = (text: string): string => arabicDigits(text).replace(
 const fixedText = (wording: string): string => normaliseForSearch(wording.replace(/\{[^{}]*\}/g, '|'))
 
 const listFactTexts = (wording: Wording): string[] =>
-  [...getPlaceholderValues(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
+  [...getPlaceholderValues(wording).values()].flatMap((fact) =>
+    typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock),
+  )
 
 const listPrivateTexts = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...listFactTexts(wording)]
 
@@ -69,7 +71,9 @@ const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.t
  * and units that the document names.
  */
 export function findLiteralCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
-  const phrases = [...getPlaceholderValues(wording).values()].flatMap((fact) => (typeof fact === 'string' ? redactPassages(fact, may) : []))
+  const phrases = [...getPlaceholderValues(wording).values()].flatMap((fact) =>
+    typeof fact === 'string' ? redactPassages(fact, may) : [],
+  )
   const allText = redactPassages(listFactTexts(wording).join('\n'), may)
   const nameParts = names.filter((name) => allText.includes(name)).flatMap((name) => name.split(' '))
   const values = [...phrases.filter(isDistinctive), ...(allText.match(datesAndFigures) ?? []), ...nameParts]

@@ -6,7 +6,7 @@ import {archiveIssuedDocument} from '../issued.ts'
 import type {DocumentPeriod} from '../period.ts'
 import type {Authorship} from '../template.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
-import {findLiteralValues, findLiteralCaseValues, findLiteralWithheldValues} from './typed-facts.ts'
+import {findLiteralCaseValues, findLiteralValues, findLiteralWithheldValues} from './typed-facts.ts'
 import {insertWording, wordingVersions} from './wording.store.ts'
 import {normaliseWording, validateWording, type Wording} from './wording.ts'
 

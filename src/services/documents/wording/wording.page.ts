@@ -6,7 +6,7 @@ import {wordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
 import {fillModelPassages, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
-import {getPlaceholderValues, fillWording, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
+import {fillWording, getPlaceholderValues, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
 
 const maxShownValue = 120
 const maxShownVersions = 30

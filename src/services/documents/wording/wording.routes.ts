@@ -7,7 +7,7 @@ import {wordingPath} from '../paths.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
 import {saveWording, validateEditedWording} from './wording.actions.ts'
-import {buildWordingEditorModel, wordingEditorPath, redactForAuthor, initialEditorText} from './wording.page.ts'
+import {buildWordingEditorModel, initialEditorText, redactForAuthor, wordingEditorPath} from './wording.page.ts'
 import {maxWordingLength} from './wording.ts'
 
 const periodFields = {from: field.date(), to: field.date()}
@@ -68,7 +68,8 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       const text = String(state.values?.wording ?? initialEditorText(document, parseQueryParams(ctx).from))
       return {...(await page()), ...buildWordingEditorModel(document, text, translatorFor(ctx))}
     },
-    check: ({wording, asDefault = false}, document) => (wording ? validateEditedWording(document, wording, asDefault) : []),
+    check: ({wording, asDefault = false}, document) =>
+      wording ? validateEditedWording(document, wording, asDefault) : [],
     previewIf: 'preview',
     run: (tx, {name, subjectId, period}, input, {version}) =>
       saveWording(tx, deps, name, subjectId, {...input, version, period}),

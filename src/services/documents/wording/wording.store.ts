@@ -18,7 +18,11 @@ export const wordingVersions = (
 ): Promise<WordingTable[]> => versionsQuery(db, {kind, unitId, subjectId})
 
 /** Finds the custom wording saved for a single document, unless it has been reset to the default. */
-export async function findCustomWording(db: Reader, kind: string, subjectId: string): Promise<WordingTable | undefined> {
+export async function findCustomWording(
+  db: Reader,
+  kind: string,
+  subjectId: string,
+): Promise<WordingTable | undefined> {
   const [latest] = await wordingVersions(db, {kind, unitId: ''}, subjectId)
   return latest?.wording ? latest : undefined
 }

@@ -13,7 +13,8 @@ import {cleanMp3, cleanMp4, cleanWav} from './recordings.ts'
 
 const leaveUnchanged: MetadataCleaner = (bytes) => ({bytes, isClean: true})
 
-const forExtensions = (extensions: string, cleaner: MetadataCleaner) => extensions.split(' ').map((each) => [each, cleaner] as const)
+const forExtensions = (extensions: string, cleaner: MetadataCleaner) =>
+  extensions.split(' ').map((each) => [each, cleaner] as const)
 
 /** Cleaners by extension, which was already checked against the content. */
 const cleaners = new Map([

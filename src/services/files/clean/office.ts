@@ -37,8 +37,13 @@ function cleanPart(name: string, bytes: Buffer): CleanedFile {
   const xml = bytes.toString()
   const root = metadataParts.test(name) && /<[a-z][^<>]*?(?=\/?>)/i.exec(xml.slice(0, 4000))?.[0]
   if (root) return {bytes: Buffer.from(`<?xml version="1.0" encoding="UTF-8"?>\n${root}/>`), isClean: true}
-  const rest = xml.replace(authorAttributes, '$1=""').replace(dateAttributes, '').replace(authorElements, '$1').replace(folder, '$1""')
-  const mayIdentify = metadataParts.test(name) || (identifyingParts.test(name) && !emptyBibliography.test(rest.slice(0, 4000)))
+  const rest = xml
+    .replace(authorAttributes, '$1=""')
+    .replace(dateAttributes, '')
+    .replace(authorElements, '$1')
+    .replace(folder, '$1""')
+  const mayIdentify =
+    metadataParts.test(name) || (identifyingParts.test(name) && !emptyBibliography.test(rest.slice(0, 4000)))
   return {bytes: Buffer.from(rest), isClean: !mayIdentify && !personalLocation.test(rest)}
 }
 

@@ -1,7 +1,10 @@
 // Strips the tags from audio and video files.
 import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from './cleaned.ts'
 
-export const cleanWav = (bytes: Buffer): CleanedFile => ({bytes: filterRiffChunks(bytes, ['fmt ', 'fact', 'data']), isClean: true})
+export const cleanWav = (bytes: Buffer): CleanedFile => ({
+  bytes: filterRiffChunks(bytes, ['fmt ', 'fact', 'data']),
+  isClean: true,
+})
 
 /**
  * Removes the ID3 tags before and after the audio. Rarer tag formats are not removed, but mark the file as not clean.

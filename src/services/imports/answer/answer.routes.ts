@@ -6,10 +6,20 @@ import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
 import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
-import {type ImportAnswerTable, importAnswerPath, importAnswersPath, formatImportAnswer, translateImportChoices, tableAnswers} from './answer.ts'
+import {
+  formatImportAnswer,
+  type ImportAnswerTable,
+  importAnswerPath,
+  importAnswersPath,
+  tableAnswers,
+  translateImportChoices,
+} from './answer.ts'
 
 const forget = 'forget'
-const choicesOf = ({choices}: ImportAnswerTable): ImportAnswerChoice[] => [...methodChoices(forget), ...readJson(choices)]
+const choicesOf = ({choices}: ImportAnswerTable): ImportAnswerChoice[] => [
+  ...methodChoices(forget),
+  ...readJson(choices),
+]
 
 export function importAnswerRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, answerList(deps))

@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto'
 import {entity, isDuplicateKeyError, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict, type Json, readJson} from '#lib'
-import type {ImportAnswers, ImportAnswerChoice, ImportQuestion} from '#lib/tables'
+import type {ImportAnswerChoice, ImportAnswers, ImportQuestion} from '#lib/tables'
 
 declare module '#core' {
   interface Database {
@@ -72,7 +72,11 @@ export const isReusableAnswer = ({lasting, answer, column, choices}: ImportQuest
  * Saves the answers that also apply to later files.
  * @throws Refusal conflict if a colleague answered at the same time
  */
-export async function saveImportAnswers(tx: Tx, {area, unitId}: ImportScope, answered: readonly ImportQuestion[]): Promise<void> {
+export async function saveImportAnswers(
+  tx: Tx,
+  {area, unitId}: ImportScope,
+  answered: readonly ImportQuestion[],
+): Promise<void> {
   for (const {id, column = '', value, answer, choices} of answered.filter(isReusableAnswer)) {
     if (answer === null) continue
     const mark = hashQuestionKey(`${area} ${unitId} ${id}`)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Outcome, Rule} from '#core/rules'
-import {type Catalogue, evaluateByClosures, loadCatalogue, listRulePeriods, parseSubjectFacts} from '#core/rules/engine'
+import {type Catalogue, evaluateByClosures, listRulePeriods, loadCatalogue, parseSubjectFacts} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {midpointDate, arbitraryPartialFacts, arbitraryRuleVersion, arbitraryCompleteFacts} from './arbitrary.ts'
-import {songkranCalendar, buildVersionedCatalogue, type Json, testMatterSubject, plainSentences} from './matter.ts'
+import {arbitraryCompleteFacts, arbitraryPartialFacts, arbitraryRuleVersion, midpointDate} from './arbitrary.ts'
+import {buildVersionedCatalogue, type Json, plainSentences, songkranCalendar, testMatterSubject} from './matter.ts'
 
 const shipped = loadCatalogue('rules', allRuleSubjects)
 
@@ -49,13 +49,17 @@ for (const rule of shipped.rules.values())
 test('the compiled closures and the rule engine give the same result for any rule and any facts', async (t) => {
   const seen = new Set<Outcome>()
   await fc.assert(
-    fc.asyncProperty(someRule, fc.array(arbitraryPartialFacts(testMatterSubject), {minLength: 5, maxLength: 10}), async (rule, subjects) => {
-      for (const facts of subjects) {
-        const {closures, engine} = await both(rule, facts)
-        t.deepEqual(closures, engine)
-        seen.add(engine.outcome)
-      }
-    }),
+    fc.asyncProperty(
+      someRule,
+      fc.array(arbitraryPartialFacts(testMatterSubject), {minLength: 5, maxLength: 10}),
+      async (rule, subjects) => {
+        for (const facts of subjects) {
+          const {closures, engine} = await both(rule, facts)
+          t.deepEqual(closures, engine)
+          seen.add(engine.outcome)
+        }
+      },
+    ),
     {numRuns: 150},
   )
   t.is(seen.size, 5)
@@ -63,12 +67,17 @@ test('the compiled closures and the rule engine give the same result for any rul
 
 test('adding missing facts never changes an outcome that was already decided', async (t) => {
   await fc.assert(
-    fc.asyncProperty(someRule, arbitraryPartialFacts(testMatterSubject), arbitraryCompleteFacts(testMatterSubject), async (rule, facts, whole) => {
-      const before = (await both(rule, facts)).engine
-      if (before.outcome === 'undecided') return
-      const after = (await both(rule, {...whole, ...withDefault(facts)})).engine
-      t.is(after.outcome, before.outcome)
-    }),
+    fc.asyncProperty(
+      someRule,
+      arbitraryPartialFacts(testMatterSubject),
+      arbitraryCompleteFacts(testMatterSubject),
+      async (rule, facts, whole) => {
+        const before = (await both(rule, facts)).engine
+        if (before.outcome === 'undecided') return
+        const after = (await both(rule, {...whole, ...withDefault(facts)})).engine
+        t.is(after.outcome, before.outcome)
+      },
+    ),
     {numRuns: 300},
   )
 })

@@ -6,7 +6,15 @@ import {formatCatalogueProblems} from '#core/rules/catalogue-problem.ts'
 import {loadCatalogue} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {tempFolder} from '../../../support/folder.ts'
-import {type Json, testMatterSubject, listCatalogueErrors, validRuleCases, validRule, validRuleVersion, buildTestRuleFiles} from './matter.ts'
+import {
+  buildTestRuleFiles,
+  type Json,
+  listCatalogueErrors,
+  testMatterSubject,
+  validRule,
+  validRuleCases,
+  validRuleVersion,
+} from './matter.ts'
 
 const file = 'interior/answered.json'
 
@@ -25,11 +33,16 @@ test('a valid rule loads without errors', (t) => t.deepEqual(listCatalogueErrors
 
 test('the errors of all rule files are reported together', (t) => {
   const bad = {...validRule(), severity: 'grave', versions: [{...validRuleVersion(), onDay: 'recievedOn'}]}
-  t.deepEqual(listCatalogueErrors([...buildTestRuleFiles(bad, null), {path: 'interior/broken.json', text: '{'}]).length, 4)
+  t.deepEqual(
+    listCatalogueErrors([...buildTestRuleFiles(bad, null), {path: 'interior/broken.json', text: '{'}]).length,
+    4,
+  )
 })
 
 test('rule file errors can be reported in Thai', (t) => {
-  const error = t.throws(() => readCatalogue(buildTestRuleFiles(validRule(), null), [testMatterSubject]), {instanceOf: CatalogueError})
+  const error = t.throws(() => readCatalogue(buildTestRuleFiles(validRule(), null), [testMatterSubject]), {
+    instanceOf: CatalogueError,
+  })
   t.deepEqual(formatCatalogueProblems(error!.problems, 'th'), [
     'interior/answered.cases.json: ไม่มีไฟล์กรณีตัวอย่างของเกณฑ์นี้ โปรดเขียนอย่างน้อยสี่กรณี',
   ])
@@ -70,13 +83,19 @@ test(
 test(
   'a rule ID with an unknown authority',
   refused,
-  () => listCatalogueErrors(buildTestRuleFiles({...validRule(), id: 'palace/answered'}, validRuleCases(), 'palace/answered')),
+  () =>
+    listCatalogueErrors(
+      buildTestRuleFiles({...validRule(), id: 'palace/answered'}, validRuleCases(), 'palace/answered'),
+    ),
   'palace/answered.json: id: Unknown authority: palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
   'a rule ID with capital letters',
   refused,
-  () => listCatalogueErrors(buildTestRuleFiles({...validRule(), id: 'interior/Answered'}, validRuleCases(), 'interior/Answered')),
+  () =>
+    listCatalogueErrors(
+      buildTestRuleFiles({...validRule(), id: 'interior/Answered'}, validRuleCases(), 'interior/Answered'),
+    ),
   'interior/Answered.json: id: The name interior/Answered must contain only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
 )
 test(
@@ -142,7 +161,10 @@ test(
 test(
   'a test case that expects an unknown outcome',
   refused,
-  () => listCatalogueErrors(buildTestRuleFiles(validRule(), [...validRuleCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}])),
+  () =>
+    listCatalogueErrors(
+      buildTestRuleFiles(validRule(), [...validRuleCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}]),
+    ),
   'interior/answered.cases.json: [4].expect: The value must be one of the following: met, due, breached, undecided, not-applicable.',
 )
 test(
@@ -276,6 +298,7 @@ test(
 test(
   'a fact with a reserved name',
   refused,
-  () => listCatalogueErrors([], [{...testMatterSubject, facts: {asOf: {type: 'date', label: testMatterSubject.label}}}]),
+  () =>
+    listCatalogueErrors([], [{...testMatterSubject, facts: {asOf: {type: 'date', label: testMatterSubject.label}}}]),
   'subject matter: asOf: The name asOf is already in use. Give this fact another name.',
 )

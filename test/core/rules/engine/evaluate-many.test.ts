@@ -2,8 +2,14 @@ import test from 'ava'
 import fc from 'fast-check'
 import {evaluateSubjects} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {midpointDate, arbitraryPartialFacts} from './arbitrary.ts'
-import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, testMatterSubject, plainSentences} from './matter.ts'
+import {arbitraryPartialFacts, midpointDate} from './arbitrary.ts'
+import {
+  buildTestCatalogue,
+  buildVersionedCatalogue,
+  plainSentences,
+  songkranCalendar,
+  testMatterSubject,
+} from './matter.ts'
 
 const catalogue = buildTestCatalogue({})
 const asOf = '2027-02-01'
@@ -15,7 +21,10 @@ test('every subject gets a result with reasons, even when the rule is met', asyn
     {id: 'none', facts: {receivedOn: null}},
     {id: 'open', facts: {receivedOn: '2027-01-01'}},
   ]
-  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar})
+  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {
+    asOf,
+    calendar: songkranCalendar,
+  })
   t.deepEqual(refused, [])
   t.deepEqual(
     evaluations.map(({id, outcome, reasons}) => [id, outcome, reasons.length]),
@@ -31,8 +40,15 @@ test('every subject gets a result with reasons, even when the rule is met', asyn
 test('batch evaluation gives the same result as evaluating one subject', async (t) => {
   await fc.assert(
     fc.asyncProperty(arbitraryPartialFacts(testMatterSubject), async (facts) => {
-      const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {asOf: midpointDate, calendar: songkranCalendar})
-      const alone = await evaluateRule(catalogue, 'interior/answered', {asOf: midpointDate, facts, calendar: songkranCalendar})
+      const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {
+        asOf: midpointDate,
+        calendar: songkranCalendar,
+      })
+      const alone = await evaluateRule(catalogue, 'interior/answered', {
+        asOf: midpointDate,
+        facts,
+        calendar: songkranCalendar,
+      })
       t.deepEqual(JSON.parse(JSON.stringify(evaluations[0])), JSON.parse(JSON.stringify({id: '1', ...alone})))
     }),
   )
@@ -43,7 +59,10 @@ test('a subject with invalid facts is reported by its ID, and the other subjects
     {id: 'wrong', facts: {receivedOn: '2027-02-30'}},
     {id: 'right', facts: {receivedOn: null}},
   ]
-  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar})
+  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {
+    asOf,
+    calendar: songkranCalendar,
+  })
   t.deepEqual(
     evaluations.map(({id}) => id),
     ['right'],
@@ -73,16 +92,28 @@ test('batch results, which are stored, omit the values of confidential facts', a
     ['met', 'breached'],
   )
   t.false(JSON.stringify(evaluations).includes('123456789012'))
-  const alone = await evaluateRule(secretive, 'interior/answered', {asOf, calendar: songkranCalendar, facts: subjects[0]!.facts})
+  const alone = await evaluateRule(secretive, 'interior/answered', {
+    asOf,
+    calendar: songkranCalendar,
+    facts: subjects[0]!.facts,
+  })
   t.is(alone.reasons[0]!.actual, '1234567890121')
 })
 
 test('only the requested rules are evaluated, and office-defined values apply', async (t) => {
   const subjects = [{id: '1', facts: {receivedOn: '2027-01-01', answeredOn: null}}]
-  const none = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar, rules: ['interior/other']})
+  const none = await evaluateSubjects(catalogue, 'matter', subjects, {
+    asOf,
+    calendar: songkranCalendar,
+    rules: ['interior/other'],
+  })
   t.deepEqual(none.evaluations, [])
   const own = {rule: 'interior/answered', name: 'days', value: 40, from: '2026-01-01', to: null, who: 'x', why: 'y'}
-  const {evaluations} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar, officeParameters: [own]})
+  const {evaluations} = await evaluateSubjects(catalogue, 'matter', subjects, {
+    asOf,
+    calendar: songkranCalendar,
+    officeParameters: [own],
+  })
   t.like(evaluations[0], {outcome: 'due', dueOn: '2027-02-10', parameters: {days: 40}})
 })
 

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Outcome} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {songkranCalendar, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
+import {buildTestCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
 
 const sound = buildTestCatalogue({})
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {songkranCalendar, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
+import {buildTestCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
 
 const judged = (facts: Json, asOf: string, catalogue: Catalogue) =>
   evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar})

@@ -79,7 +79,11 @@ export const validRuleCases = (): Json[] =>
   }))
 
 /** Builds the rule file and the test case file of one rule. Pass null as `cases` to omit the test case file. */
-export function buildTestRuleFiles(rule: Json | string, cases: unknown = validRuleCases(), place = 'interior/answered'): RuleText[] {
+export function buildTestRuleFiles(
+  rule: Json | string,
+  cases: unknown = validRuleCases(),
+  place = 'interior/answered',
+): RuleText[] {
   const text = typeof rule === 'string' ? rule : JSON.stringify(rule)
   const own = {path: `${place}.json`, text}
   return cases === null ? [own] : [own, {path: `${place}.cases.json`, text: JSON.stringify(cases)}]
@@ -97,7 +101,8 @@ export const buildVersionedCatalogue = (versions: Json[], ruleChanges: Json = {}
   )
 
 /** A catalogue with one rule whose only version has these changes. */
-export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catalogue => buildVersionedCatalogue([changes], ruleChanges)
+export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catalogue =>
+  buildVersionedCatalogue([changes], ruleChanges)
 
 /** Result sentences without placeholders, which are valid for any conditions. */
 export const plainSentences = {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Catalogue, OfficeParameter} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
+import {buildTestCatalogue, buildVersionedCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
 
 const judged = (catalogue: Catalogue, facts: Json, asOf: string, officeParameters: OfficeParameter[] = []) =>
   evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar, officeParameters})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type Json, listCatalogueErrors, validRule, validRuleVersion, buildTestRuleFiles} from './matter.ts'
+import {buildTestRuleFiles, type Json, listCatalogueErrors, validRule, validRuleVersion} from './matter.ts'
 
 const file = 'interior/answered.json'
 
@@ -103,7 +103,8 @@ test(
   () => requiring({fact: 'meetings', operator: 'greaterThanInclusive', value: 2}),
   `${at}.all[0].value: Numbers set by law must be named. Add the number to parameters and write {"parameter": "<name>"} here. Only 0 can be written directly.`,
 )
-test('a literal 0 is accepted without a named parameter', (t) => t.deepEqual(requiring({fact: 'meetings', operator: 'equal', value: 0}), []))
+test('a literal 0 is accepted without a named parameter', (t) =>
+  t.deepEqual(requiring({fact: 'meetings', operator: 'equal', value: 0}), []))
 test(
   'a value that is not among the fact’s allowed values',
   refused,

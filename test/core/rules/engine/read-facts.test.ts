@@ -3,7 +3,7 @@ import {parseSubjectFacts} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {Refusal} from '#lib'
 import {meetingFacts} from '#modules/committee/meeting/meeting.rule-subject.ts'
-import {songkranCalendar, buildTestCatalogue, type Json} from './matter.ts'
+import {buildTestCatalogue, type Json, songkranCalendar} from './matter.ts'
 
 const sound = buildTestCatalogue({})
 
@@ -61,9 +61,12 @@ test('id, label and unitId are accepted alongside a subject’s facts', async (t
 })
 
 test('an unknown rule ID is rejected with the closest match as a suggestion', async (t) => {
-  const error = await t.throwsAsync(evaluateRule(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar: songkranCalendar}), {
-    instanceOf: Refusal,
-  })
+  const error = await t.throwsAsync(
+    evaluateRule(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar: songkranCalendar}),
+    {
+      instanceOf: Refusal,
+    },
+  )
   t.deepEqual(error!.reason, {
     key: 'rules.input.unknownRuleNear',
     values: {rule: 'interior/answerd', meant: 'interior/answered'},

@@ -4,7 +4,7 @@ import {evalRule, evalRules, listRules, loadCatalogue, testRules} from '#core/ru
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {testMatterSubject, validRuleCases, validRule, buildTestRuleFiles} from './matter.ts'
+import {buildTestRuleFiles, testMatterSubject, validRule, validRuleCases} from './matter.ts'
 
 const shipped = loadCatalogue('rules', allRuleSubjects)
 const say = ({key, values}: Message) => translator('en')(key, values)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {formatResultSentence} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
+import {buildTestCatalogue, buildVersionedCatalogue, type Json, plainSentences, songkranCalendar} from './matter.ts'
 
 const sound = buildTestCatalogue({})
 

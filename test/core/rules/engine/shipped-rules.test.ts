@@ -4,7 +4,7 @@ import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {readText} from '#lib'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {type Json, testMatterSubject, buildTestRuleFiles} from './matter.ts'
+import {buildTestRuleFiles, type Json, testMatterSubject} from './matter.ts'
 
 const shipped = 'rules'
 
@@ -34,6 +34,8 @@ test('the example rule in docs/developing/rules.md is valid, and its test cases 
   const both = JSON.parse(cases) as Json[]
   const four = [...both, ...both.map((one) => ({...one, name: `${one.name} (2)`}))]
   const place = 'data-protection/request-answered'
-  const catalogue = readCatalogue(buildTestRuleFiles(rule, four, place), [{name: 'request', label: testMatterSubject.label, facts}])
+  const catalogue = readCatalogue(buildTestRuleFiles(rule, four, place), [
+    {name: 'request', label: testMatterSubject.label, facts},
+  ])
   t.deepEqual(await runRuleCases(catalogue), {cases: 4, failed: []})
 })

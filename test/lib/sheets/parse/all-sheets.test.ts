@@ -2,7 +2,7 @@ import test from 'ava'
 import {translator} from '#core'
 import {sheetLimits, sheetLimitsMessage} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {type RawWorkbook, buildRawWorkbook} from './raw-workbook.ts'
+import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 
 const parse = async (raw: RawWorkbook, most = {}) => parseSheets(await buildRawWorkbook(raw), {...sheetLimits, ...most})
 const rows = '<row><c><v>1</v></c></row>'

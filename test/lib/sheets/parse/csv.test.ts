@@ -3,9 +3,10 @@ import * as fc from 'fast-check'
 import {sheetLimits} from '#lib/sheets'
 import {parseCsvSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
-import {encodeWindows874} from './written-as.ts'
+import {encodeWindows874} from './other-formats.ts'
 
-const parse = (bytes: Uint8Array | string, most = {}) => parseCsvSheets(Buffer.from(bytes), {...sheetLimits, ...most})[0]!
+const parse = (bytes: Uint8Array | string, most = {}) =>
+  parseCsvSheets(Buffer.from(bytes), {...sheetLimits, ...most})[0]!
 
 test('the CSV separator is detected as the character that splits the first lines consistently', (t) => {
   for (const separator of [',', ';', '\t']) {

@@ -7,11 +7,11 @@ import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {readTable} from '#lib/tables'
 import {splitNameCell} from '#modules/personnel/workbook/name-parts.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {splitTitleAndLevel} from '#modules/personnel/workbook/position-words.ts'
+import {splitTitleAndLevel} from '#modules/personnel/workbook/position-vocabulary.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
+import {buildXml2003Workbook} from './other-formats.ts'
 import {buildRawWorkbook} from './raw-workbook.ts'
-import {buildXml2003Workbook} from './written-as.ts'
 
 const run = (piece: string) => piece.repeat(2_000_000 / piece.length)
 const rows = '<row><c s="1"><v>7</v></c></row>'
@@ -24,7 +24,9 @@ const files = {
   'the tag of a web page’s row': () =>
     Buffer.from(`<table><td></td><tr ${run('line-')}><td>7${run('<td>      ')}</table>`),
   'the tag of an XML row': () =>
-    buildXml2003Workbook(`<Worksheet><Row ${run(' ss:S')}><Cell><Data>7</Data></Cell>${run('<Cell/>   ')}</Row></Worksheet>`),
+    buildXml2003Workbook(
+      `<Worksheet><Row ${run(' ss:S')}><Cell><Data>7</Data></Cell>${run('<Cell/>   ')}</Row></Worksheet>`,
+    ),
 }
 
 for (const [place, file] of Object.entries(files))

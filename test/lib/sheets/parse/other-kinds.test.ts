@@ -2,10 +2,10 @@ import {type BookType, CFB, utils, type WorkSheet, write} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
 import {Refusal} from '#lib'
-import {sheetLimits, sheetMediaTypes, readSheets, detectSheetKind} from '#lib/sheets'
+import {detectSheetKind, readSheets, sheetLimits, sheetMediaTypes} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {slow} from '../../../support/marks.ts'
-import {buildOdsFile, encodeWindows874, buildXml2003Workbook} from './written-as.ts'
+import {buildOdsFile, buildXml2003Workbook, encodeWindows874} from './other-formats.ts'
 
 const written = (sheet: WorkSheet, bookType: BookType): Buffer =>
   write(
@@ -57,7 +57,9 @@ slow(test)('a binary workbook that is too large, too slow or cut off is refused'
   await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
   await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
   await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {message: /binaryUnread/})
+  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
+    message: /binaryUnread/,
+  })
 })
 
 const cell = (attributes: string, text: string) =>
@@ -108,7 +110,8 @@ test('repeated rows and columns in an .ods file count against the limits, and an
 test('an XML Spreadsheet 2003 file is read with its types and formatting, and is rejected if truncated', async (t) => {
   const data = (type: string, value: string, attributes = '') =>
     `<Cell ${attributes}><Data ss:Type="${type}">${value}</Data><Comment><ss:Data>note</ss:Data></Comment></Cell>`
-  const file = buildXml2003Workbook(`<Style ss:ID="a"><NumberFormat ss:Format="Standard"/><Font ss:StrikeThrough="1"/></Style>
+  const file =
+    buildXml2003Workbook(`<Style ss:ID="a"><NumberFormat ss:Format="Standard"/><Font ss:StrikeThrough="1"/></Style>
     <Style ss:ID="b"><NumberFormat ss:Format="Percent"/></Style>
     <Worksheet ss:Name="ก"><Table><Column ss:Index="2" ss:Hidden="1" ss:StyleID="b"/>
     <Row>${data('String', '0011', 'ss:MergeAcross="1" ss:MergeDown="1"')}${data('Error', '#N/A')}</Row>
@@ -178,7 +181,11 @@ test('table tags in any order are either parsed or rejected, without a crash', a
     ),
     async (tags) => {
       const inside = tags.join('')
-      for (const file of [await buildOdsFile(inside), buildXml2003Workbook(inside), Buffer.from(`<html>${inside}</html>`)])
+      for (const file of [
+        await buildOdsFile(inside),
+        buildXml2003Workbook(inside),
+        Buffer.from(`<html>${inside}</html>`),
+      ])
         t.true(await parseSheets(file).then(Array.isArray, (error) => error instanceof Refusal))
     },
   )

@@ -5,7 +5,7 @@ import {type Cell, type SheetLimits, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {buildTestZip} from '../../../support/formats/zip.ts'
 import {slow} from '../../../support/marks.ts'
-import {type RawWorkbook, buildRawWorkbook} from './raw-workbook.ts'
+import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 
 const parseWorkbook = async (bytes: Uint8Array, most: SheetLimits) =>
   (await parseSheets(bytes, most)).find(({hidden}) => !hidden)!
@@ -169,7 +169,9 @@ test('a workbook written by another library is read with the same values', async
 })
 
 test('a ZIP bomb is rejected during decompression, whatever size it declares', async (t) => {
-  const bomb = await buildRawWorkbook({sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}]})
+  const bomb = await buildRawWorkbook({
+    sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}],
+  })
   t.true(bomb.length < 20_000)
   const error = await t.throwsAsync(parseWorkbook(bomb, {...sheetLimits, inflatedBytes: 1_000_000}))
   t.is(error?.message, 'too-large: sheet.inflatesTooFar')
@@ -216,7 +218,9 @@ test('a damaged workbook is refused, not half read', async (t) => {
 })
 
 test('a workbook with any one byte corrupted is either read or rejected, without a crash', async (t) => {
-  const whole = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}]})
+  const whole = await buildRawWorkbook({
+    sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}],
+  })
   await fc.assert(
     fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), async (at, byte) => {
       const bytes = new Uint8Array(whole)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {runInWorker, readSheets} from '#lib/sheets'
+import {readSheets, runInWorker} from '#lib/sheets'
 import {slow} from '../../../support/marks.ts'
 import {buildRawWorkbook} from './raw-workbook.ts'
 

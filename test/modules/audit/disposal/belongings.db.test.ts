@@ -1,36 +1,39 @@
 import test from 'ava'
 import {readSchemaLines, translator} from '#core'
-import {engagementDependentTables} from '#modules/audit/disposal/belongings.store.ts'
+import {engagementDependentTables} from '#modules/audit/disposal/dependent-rows.store.ts'
 import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
 import {readTrackRecords} from '#modules/audit/planning/universe/track-record.store.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {privacyRootPath, disposalListActions} from '../../../support/privacy/disposals.ts'
+import {disposalListActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {dumpRowsByTable} from '../../../support/privacy/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = engagementDependentTables.map(({table}) => inSql(table))
 
-onceOf(test)('every table that references an engagement’s records is either destroyed with the engagement or listed as kept', async (t) => {
-  const {db} = await testDeps(t)
-  const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
-  const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
-  const staying = (await readSchemaLines(db))
-    .map((line) => line.split(' '))
-    .filter(([table = '']) => !going.includes(table))
-    .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
-  // Despite their names, these columns refer to a yearly duty's evidence and to a compliance result's follow-up.
-  const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
-  t.deepEqual(
-    staying.filter((column) => !namesakes.includes(column)),
-    ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'],
-  )
-})
+onceOf(test)(
+  'every table that references an engagement’s records is either destroyed with the engagement or listed as kept',
+  async (t) => {
+    const {db} = await testDeps(t)
+    const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
+    const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
+    const staying = (await readSchemaLines(db))
+      .map((line) => line.split(' '))
+      .filter(([table = '']) => !going.includes(table))
+      .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
+    // Despite their names, these columns refer to a yearly duty's evidence and to a compliance result's follow-up.
+    const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
+    t.deepEqual(
+      staying.filter((column) => !namesakes.includes(column)),
+      ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'],
+    )
+  },
+)
 
 test('the example’s engagements can be destroyed singly and then all together, and the remaining data stays consistent', async (t) => {
   t.timeout(240_000)

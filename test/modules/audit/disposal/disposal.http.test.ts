@@ -3,19 +3,24 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {buildAuditUnitConduct, loadConductRows} from '#modules/audit'
 import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.actions.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {loadModuleRoutes} from '#web'
 import {buildTextUpload} from '../../../support/answers.ts'
-import {setUpAuditDisposals, auditRetentionExpiredOn} from '../../../support/audit/audit-disposals.ts'
-import {idFromPath, readPageJson, postAccepted} from '../../../support/audit/audit-plans.ts'
-import {engagementOffice, submitLinkedForm, engagementWalkStages, today} from '../../../support/audit/engagement-walk.ts'
+import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {
+  engagementOffice,
+  engagementWalkStages,
+  submitLinkedForm,
+  today,
+} from '../../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
 import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestLedger} from '../../../support/audit/ledgers.ts'
 import {createEngagementInState, workingPaperInput} from '../../../support/audit/working-papers.ts'
+import {submitTortStep} from '../../../support/external-findings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {submitTortStep} from '../../../support/others.ts'
 import {privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {dumpRowsByTable, findTablesContaining} from '../../../support/privacy/remains.ts'
 import {engagementSampleInput, unitWithAppointedAssessor} from '../../../support/quality/assessors.ts'
@@ -50,8 +55,15 @@ test('destroying an audit removes all of its text, including manually deleted re
     if (state !== 'fieldwork') continue
     await submitLinkedForm(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
     const {id} = await deps.db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
-    await submitLinkedForm(t, auditor, `${engagement}/team/impairments/${id}/end`, {endedOn: '2/1/2570', endReason: word})
-    const paper = await postAccepted(t, auditor, `${engagement}/papers`, {...workingPaperInput, title: word, reference: 'Z-1'})
+    await submitLinkedForm(t, auditor, `${engagement}/team/impairments/${id}/end`, {
+      endedOn: '2/1/2570',
+      endReason: word,
+    })
+    const paper = await postAccepted(t, auditor, `${engagement}/papers`, {
+      ...workingPaperInput,
+      title: word,
+      reference: 'Z-1',
+    })
     await postAccepted(t, auditor, `${paper}/removal`, {})
     const bytes = workbookWithLayouts({
       headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
@@ -105,7 +117,9 @@ test('destroying an audit removes all of its text, including manually deleted re
   }
   const sent = {recipients: [], others: word, letter: 'ก', sentOn: auditRetentionExpiredOn, way: 'letter'} as never
   await t.throwsAsync(
-    transact(deps, chief.caller, (tx) => recordDistribution(tx, deps, idFromPath(engagement), 'follow-up-report', sent)),
+    transact(deps, chief.caller, (tx) =>
+      recordDistribution(tx, deps, idFromPath(engagement), 'follow-up-report', sent),
+    ),
     {message: /distribution.problem.over/},
   )
   t.deepEqual((await dumpRowsByTable(deps)).get('event'), before)
@@ -122,11 +136,16 @@ test('destroying an audit removes all of its text, including manually deleted re
     t.regex((await chief.client.get(page)).text, /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/, page)
   t.notRegex((await chief.client.get('/audit/quality')).text, /ตัวเลขนี้จึงไม่รวม/)
   const measured = async (quarter: string, name: string) =>
-    (await readPageJson(chief, `/audit/quality/monitoring/${quarter}`)).measures.find(({id}: {id: string}) => id === name)
-      .groups
+    (await readPageJson(chief, `/audit/quality/monitoring/${quarter}`)).measures.find(
+      ({id}: {id: string}) => id === name,
+    ).groups
   t.like(await measured('2571-1', 'planCarriedOut'), [{tone: 'good'}])
   t.deepEqual(await measured('2570-2', 'papersReviewed'), [])
-  const {begun} = buildAuditUnitConduct(await loadConductRows(deps.db, office.unit, '2027-01-01', auditRetentionExpiredOn), '2027-01-01', auditRetentionExpiredOn)
+  const {begun} = buildAuditUnitConduct(
+    await loadConductRows(deps.db, office.unit, '2027-01-01', auditRetentionExpiredOn),
+    '2027-01-01',
+    auditRetentionExpiredOn,
+  )
   t.deepEqual(begun, [])
   for (const kind of ['compliance.check', 'search.index']) await scheduleJob(deps.db, {kind})
   await runJobs(deps)
@@ -220,7 +239,10 @@ test('an audit cannot be destroyed while another audit uses one of its attachmen
   const [asked] = (await readPageJson(contact, '/audits')).requests
   await contact.client.upload(`${asked.href}/delivery`, {note: ''}, buildTextUpload('สัญญา.txt'))
   const later = await createEngagementInState(deps, unit, agency, 'fieldwork')
-  const paper = await postAccepted(t, chief, `/audit/engagements/${later}/papers`, {...workingPaperInput, reference: 'A-1'})
+  const paper = await postAccepted(t, chief, `/audit/engagements/${later}/papers`, {
+    ...workingPaperInput,
+    reference: 'A-1',
+  })
   const files = async () => (await deps.db.selectFrom('file').select('id').execute()).map(({id}) => id)
   await postAccepted(t, chief, `${paper}/evidence/sent`, {sent: await files()})
   await bring(closed)
@@ -276,6 +298,8 @@ test('engagements sampled by an open quality assessment cannot be destroyed, and
     t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
   await postAccepted(t, chief, sample, engagementSampleInput({size: '7', reason: 'ก', version: '1'}))
   t.is((await readPageJson(chief, sample)).items.length, sampled.length)
-  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: auditRetentionExpiredOn}).execute())
+  await writeFixture(deps, (db) =>
+    db.updateTable('qualityAssessment').set({completedOn: auditRetentionExpiredOn}).execute(),
+  )
   t.deepEqual((await offered()).sort(), sampled.toSorted())
 })

@@ -27,6 +27,9 @@ test('the example province’s performance agreement has last year’s PMQA scor
   const deps = await seeded(t, exampleProvince)
   const [now, last] = await loadPmqaYearAndPrevious(deps.db, (await findRootUnitId(deps.db)) ?? '', 2570)
   if (!now || !last) return t.fail('two years')
-  t.like(await listPmqaIndicators(deps, last, translator('th')), {chosen: {hundredths: last.own?.overall}, notYet: null})
+  t.like(await listPmqaIndicators(deps, last, translator('th')), {
+    chosen: {hundredths: last.own?.overall},
+    notYet: null,
+  })
   t.regex(String((await listPmqaIndicators(deps, now, translator('th'))).notYet), /30 มิ\.ย\. 2570/)
 })

@@ -50,7 +50,10 @@ test('the integrity measures page shows last year’s ITA result before the meas
   await send({analysis: 'ต่ำที่สุดด้านการใช้ทรัพย์สิน'})
   t.is((await send({})).status, 409, 'a second tab')
   await addMeasure(office.hr, {plan: 'integrity', ...done})
-  t.regex(String(await readLivePageLines(office, 'integrity-measures', 2570)), /2569.*88\.10.*90\.43.*การใช้ทรัพย์สิน.*อบรม 80 คน/)
+  t.regex(
+    String(await readLivePageLines(office, 'integrity-measures', 2570)),
+    /2569.*88\.10.*90\.43.*การใช้ทรัพย์สิน.*อบรม 80 คน/,
+  )
   t.regex(String(await readLivePageLines(office, 'integrity-measures-report', 2570)), /อบรมแล้ว 84 คน/)
 })
 

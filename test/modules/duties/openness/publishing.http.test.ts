@@ -1,8 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {opennessFacts} from '#modules/duties/openness/index.ts'
-import {type TestResponse, serve} from '../../../support/app.ts'
+import {serve, type TestResponse} from '../../../support/app.ts'
 import {dutyOffice} from '../../../support/duties/duties.ts'
-import {addMeasure, postDisclosureLink, publishReadyDisclosures, initiallyReadyItemCodes} from '../../../support/duties/openness.ts'
+import {
+  addMeasure,
+  initiallyReadyItemCodes,
+  postDisclosureLink,
+  publishReadyDisclosures,
+} from '../../../support/duties/openness.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 

@@ -28,7 +28,11 @@ test('of all generated pages, an office without records can publish only those t
     'complaint-procedure',
     'structure',
   ])
-  t.notRegex(String(await readLivePageLines(office, 'structure', 2570)), /\| 0/, 'an empty register is not a staff of zero')
+  t.notRegex(
+    String(await readLivePageLines(office, 'structure', 2570)),
+    /\| 0/,
+    'an empty register is not a staff of zero',
+  )
   const publishGifts = () => hr.postJson(`${address}/publication`, {items: [`${pages.indexOf('gift-report')}`]})
   t.is((await publishGifts()).status, 409)
   await setRecordsBeginDate(deps, 'records.gifts', '2025-10-01')

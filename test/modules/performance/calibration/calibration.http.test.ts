@@ -7,7 +7,13 @@ import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {scoreAndReviewAppraisal, screeningCommittee} from '../../../support/integrity/screening.ts'
 import {person} from '../../../support/people.ts'
-import {appraisalOffice, runJobsOrFail, loadOfficialAppraisal, openRound, postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+import {
+  appraisalOffice,
+  loadOfficialAppraisal,
+  openRound,
+  postWithCurrentVersion,
+  runJobsOrFail,
+} from '../../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {countQueries} from '../../../support/queries.ts'
 

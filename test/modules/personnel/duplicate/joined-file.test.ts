@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type MergeableFile, calculateMergedFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
+import {calculateMergedFile, type MergeableFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {addDays} from '#thai'
 
@@ -23,7 +23,12 @@ test('a merged file has the latest salary of either file, and the surviving file
     ...offsets.map((offset): Pay => [addDays('2027-01-09', offset), base + 1 + offset]),
   ]
   const property = fc.property(days, days, (mine, theirs) => {
-    const joined = calculateMergedFile(fileOf('a', paysOf(mine, 100)), fileOf('b', paysOf(theirs, 200)), new Set(), times)
+    const joined = calculateMergedFile(
+      fileOf('a', paysOf(mine, 100)),
+      fileOf('b', paysOf(theirs, 200)),
+      new Set(),
+      times,
+    )
     const latest = Math.max(-1, ...[...mine, ...theirs].filter((offset) => offset <= 6))
     t.is(joined.next.salary, (latest < 0 || mine.includes(latest) ? 101 : 201) + latest)
     t.is(joined.rows.salary.length, new Set([...mine, ...theirs]).size + 1)

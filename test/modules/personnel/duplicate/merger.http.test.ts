@@ -14,7 +14,11 @@ import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {person, signedInClient} from '../../../support/people.ts'
 import {appraisalOffice, loadOfficialAppraisal, openRound} from '../../../support/performance/appraisals.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {
+  insertOfficialFromForm,
+  newOfficialInput,
+  postOfficialCorrection,
+} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const officials = '/personnel/officials'

@@ -1,14 +1,19 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
-import {orderExternalEntryPath, externalEntryPath} from '#modules/personnel/liaison/liaison.ts'
+import {externalEntryPath, orderExternalEntryPath} from '#modules/personnel/liaison/liaison.ts'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {prefilledValues, postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {
+  insertOfficialFromForm,
+  newOfficialInput,
+  postOfficialCorrection,
+  prefilledValues,
+} from '../../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
 
 const officials = '/personnel/officials'
@@ -39,7 +44,12 @@ test('an existing name and birth date under another national ID needs one confir
   const other = await hr.post(officials, fromPage(3, treasury, {birthDate: '6/3/2531'}))
   t.is(other.status, 303)
   t.is(
-    (await postOfficialCorrection(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status,
+    (
+      await postOfficialCorrection(hr, other.location?.split('/').at(-1) ?? '', {
+        birthDate: '5/3/2531',
+        submission: newId(),
+      })
+    ).status,
     422,
   )
 })
@@ -68,7 +78,10 @@ test('adding a former official offers their old file and a reinstatement order (
   }
   const offers = async (id: string) => JSON.stringify((await page(`${officials}/${id}`)).menu).includes('kind=instate')
   t.true(await offers(id))
-  t.false(await offers((await insertOfficialFromForm(deps, 4, treasury, {...left, birthDate: '5/3/2500'})).id), 'he has retired')
+  t.false(
+    await offers((await insertOfficialFromForm(deps, 4, treasury, {...left, birthDate: '5/3/2500'})).id),
+    'he has retired',
+  )
 
   const shown = prefilledValues((await page(start)).form)
   t.is(shown.subject, 'บรรจุกลับเข้ารับราชการ นายกลับมา ใจดี')
@@ -86,7 +99,12 @@ test('an order for a returning official is labelled as a reinstatement (บร�
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const {lead, lines} = await page(order)
-  const lists = ['/personnel/orders', externalEntryPath, orderExternalEntryPath(order.split('/').at(-1) ?? ''), `${officials}/${id}`]
+  const lists = [
+    '/personnel/orders',
+    externalEntryPath,
+    orderExternalEntryPath(order.split('/').at(-1) ?? ''),
+    `${officials}/${id}`,
+  ]
   const shown = [lead, lines, await parseSheet(await downloadBytes(hr, '/personnel/orders/export.xlsx'))]
   for (const path of lists) shown.push(await page(path))
   for (const each of shown) t.regex(JSON.stringify(each), /บรรจุกลับเข้ารับราชการ/)

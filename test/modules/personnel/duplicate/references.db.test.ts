@@ -33,24 +33,29 @@ once('every column that is named after an official, or refers to one, is listed 
   const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
   t.deepEqual(missing, [], advice)
   t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
-  const stuck = [...officialReferences.filter(({group}) => group === 'uncleared'), ...unchangedOfficialReferences].map(nameOf)
+  const stuck = [...officialReferences.filter(({group}) => group === 'uncleared'), ...unchangedOfficialReferences].map(
+    nameOf,
+  )
   t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
 })
 
-once('every table with a unique index on an official declares `onePer`, so that a merger can resolve duplicate rows', async (t) => {
-  const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
+once(
+  'every table with a unique index on an official declares `onePer`, so that a merger can resolve duplicate rows',
+  async (t) => {
+    const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
     from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
     where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
-  t.true(officialReferences.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
-  const wrong = officialReferences.flatMap(({table, column, onePer}) =>
-    rows
-      .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
-      .filter((columns) => columns.includes(column))
-      .filter((columns) => !onePer?.every((name) => columns.includes(name)))
-      .map((columns) => `${table}: ${columns}`),
-  )
-  t.deepEqual(wrong, [], 'give them `onePer`')
-})
+    t.true(officialReferences.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
+    const wrong = officialReferences.flatMap(({table, column, onePer}) =>
+      rows
+        .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
+        .filter((columns) => columns.includes(column))
+        .filter((columns) => !onePer?.every((name) => columns.includes(name)))
+        .map((columns) => `${table}: ${columns}`),
+    )
+    t.deepEqual(wrong, [], 'give them `onePer`')
+  },
+)
 
 once('every column that contains an official’s id in the example province is listed for mergers', async (t) => {
   const {db} = await seeded(t, exampleProvince)

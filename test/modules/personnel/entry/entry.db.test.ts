@@ -6,7 +6,7 @@ import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personn
 import {buildEntryKindFields} from '#modules/personnel/entry/entry.fields.ts'
 import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
 import {endOfDay, listEntriesAsOf} from '#modules/personnel/entry/entry.ts'
-import {validateFileEntry, toEntryInput} from '#modules/personnel/entry/entry-input.ts'
+import {toEntryInput, validateFileEntry} from '#modules/personnel/entry/entry-input.ts'
 import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {addDays, type Day} from '#thai'
 import {field, parseFields} from '#web'
@@ -88,7 +88,9 @@ test('after any sequence of adding, correcting, ending and removing entries, as-
         deps.clock = {...fixedDateClock(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
       }
       setClock()
-      const {id: officialId} = await insertOfficialFromForm(deps, number, id(treasuryOfficeName), {enteredOn: '1/10/2555'})
+      const {id: officialId} = await insertOfficialFromForm(deps, number, id(treasuryOfficeName), {
+        enteredOn: '1/10/2555',
+      })
       const ledger: EntryPayload[] = []
       for (const each of deeds) {
         setClock()
@@ -139,8 +141,9 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   }
   const version = async (entryId: string) =>
     Number(
-      (await listOfficialEntries(deps.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
-        ?.version,
+      (await listOfficialEntries(deps.db, officialId, [kind])).find(
+        (row) => row.entryId === entryId && !row.supersededAt,
+      )?.version,
     )
   try {
     if (each.do === 'add') {

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {loadRecordEvents, translator} from '#core'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
 import {listGrantsHeldOn} from '#services/accounts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
-import {idFromPath, readPageJson, postAccepted} from '../../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
 import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
 import {prefilledValues} from '../../../support/personnel/official-form.ts'
@@ -35,7 +35,12 @@ async function cancelled(t: ExecutionContext) {
   const fromDay = '5/1/2570'
   const head = {kind: 'screening', name: 'คณะกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
   const committee = await postAccepted(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
-  await postAccepted(t, secretary, `${committee}/members`, {way: 'official', capacity: 'secretary', officialId, fromDay})
+  await postAccepted(t, secretary, `${committee}/members`, {
+    way: 'official',
+    capacity: 'secretary',
+    officialId,
+    fromDay,
+  })
   const order = await recordAndEnforceOrder(
     t,
     deps,
@@ -77,7 +82,12 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
     await confirm()
     t.deepEqual(await holders(), ['มาลี 2027-12-31'])
     t.true(await hasTask(hr))
-    await postAccepted(t, secretary, `${path}/return`, prefilledValues((await readPageJson(secretary, `${path}/return`)).form))
+    await postAccepted(
+      t,
+      secretary,
+      `${path}/return`,
+      prefilledValues((await readPageJson(secretary, `${path}/return`)).form),
+    )
     t.is((await loadRecordEvents(deps.db, 'Succession', officialId))[0]?.type, 'personnel.succession.returned')
     t.deepEqual(
       (await listCommitteeMembersOn(deps.db, [idFromPath(committee)], '2027-06-01')).map((each) => each.officialId),

@@ -5,7 +5,7 @@ import type {ResponsibilityKind} from '#services/handover'
 import {rowField} from '#web'
 import {endRoles} from '../../../support/people.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
-import {prefilledValues, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 
 const th = translator('th')
 const successor = 'มานะ ใจดี'

@@ -1,10 +1,10 @@
 // Tests which leave in a half-year counts against the salary increase.
 import test from 'ava'
 import fc from 'fast-check'
-import {countHalfYearLeave, calculateHalfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
+import {calculateHalfYearLeave, countHalfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
 import {addDays} from '#thai'
-import {weekdayCalendar, buildTestLeaveRow, buildLeaveTotalRow} from '../../../support/personnel/leave-rows.ts'
+import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/personnel/leave-rows.ts'
 
 const half = {from: '2026-10-01', to: '2027-03-31'}
 const counted = (...leaves: LeaveTable[]) => countHalfYearLeave(leaves, weekdayCalendar, half)
@@ -55,7 +55,8 @@ test('maternity leave counts beyond 90 days of one birth, wherever it is split i
 })
 
 test('a half-year without leave forms counts as zero leave only if the agency has declared its records complete', (t) => {
-  const figures = (isComplete: boolean) => calculateHalfYearLeave({leaves: [], total: undefined, isComplete}, weekdayCalendar, half)
+  const figures = (isComplete: boolean) =>
+    calculateHalfYearLeave({leaves: [], total: undefined, isComplete}, weekdayCalendar, half)
   t.deepEqual(figures(false), {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0})
   t.deepEqual(figures(true), {leaveDays: 0, leaveTimes: 0, lateTimes: 0, unexcusedDays: 0, daysAway: 0})
 })
@@ -63,7 +64,11 @@ test('a half-year without leave forms counts as zero leave only if the agency ha
 test('an agency’s half-year total may exceed the leave forms, but is flagged if it is lower than or predates them', (t) => {
   const leaves = [buildTestLeaveRow('sick', '2027-03-01', '2027-03-03')]
   const figures = (sent: Partial<LeaveTotalTable>) =>
-    calculateHalfYearLeave({leaves, total: buildLeaveTotalRow(half.from, sent), isComplete: false}, weekdayCalendar, half)
+    calculateHalfYearLeave(
+      {leaves, total: buildLeaveTotalRow(half.from, sent), isComplete: false},
+      weekdayCalendar,
+      half,
+    )
   t.like(figures({leaveHalves: 6}), {leaveDays: 3, leaveTimes: 1, contradictions: undefined, laterForms: undefined})
   t.like(figures({leaveHalves: 7}), {leaveDays: 3.5, leaveTimes: null})
   t.like(figures({leaveHalves: 5}), {leaveDays: null, contradictions: [{figure: 'leaveDays', sent: 2.5, recorded: 3}]})

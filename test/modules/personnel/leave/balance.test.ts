@@ -1,10 +1,15 @@
 // Balances of leave in the fiscal year 2570, which runs from 1 October 2026 to 30 September 2027.
 import test from 'ava'
 import fc from 'fast-check'
-import {calculateLeaveBalance, countUnbrokenLeaveDays, findFirstUnpaidDate, calculateVacationEntitlement} from '#modules/personnel/leave/balance.ts'
+import {
+  calculateLeaveBalance,
+  calculateVacationEntitlement,
+  countUnbrokenLeaveDays,
+  findFirstUnpaidDate,
+} from '#modules/personnel/leave/balance.ts'
 import type {LeaveLaw} from '#modules/personnel/leave/law.ts'
 import type {LeavePerson} from '#modules/personnel/leave/person.ts'
-import {weekdayCalendar, buildTestLeaveRow, buildLeaveTotalRow} from '../../../support/personnel/leave-rows.ts'
+import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/personnel/leave-rows.ts'
 
 const numbers: Record<string, Record<string, number>> = {
   sixMonths: {months: 6},
@@ -45,7 +50,12 @@ test('vacation accumulates to 20 days, to 30 after ten years, and to 15 for a go
 
 test('without records of the previous year, the balance holds only the days that are certain', (t) => {
   t.deepEqual(calculateVacationEntitlement(since('2020-01-01'), 2570, law), {fresh: 10, carried: null, min: 0, max: 10})
-  t.deepEqual(calculateLeaveBalance(since('2020-01-01'), 'vacation', 2570, law), {days: 10, used: 0, left: 10, isWhole: false})
+  t.deepEqual(calculateLeaveBalance(since('2020-01-01'), 'vacation', 2570, law), {
+    days: 10,
+    used: 0,
+    left: 10,
+    isWhole: false,
+  })
 })
 
 test('the vacation carried over is the lower of the agency’s reported balance and the balance from the leave forms', (t) => {
@@ -59,8 +69,12 @@ test('the vacation carried over is the lower of the agency’s reported balance 
 test('vacation recorded both on a leave form and in a half-year total is deducted only once', (t) => {
   const leaves = [buildTestLeaveRow('vacation', '2027-03-01', '2027-03-03')]
   const used = (vacationHalves: number) =>
-    calculateLeaveBalance(since('2020-01-01', {leaves, totals: [buildLeaveTotalRow('2026-10-01', {vacationHalves})]}), 'vacation', 2570, law)
-      .used
+    calculateLeaveBalance(
+      since('2020-01-01', {leaves, totals: [buildLeaveTotalRow('2026-10-01', {vacationHalves})]}),
+      'vacation',
+      2570,
+      law,
+    ).used
   t.deepEqual([2, 6, 9].map(used), [3, 3, 4.5])
 })
 
@@ -105,16 +119,25 @@ test('personal leave has fewer paid days in the fiscal year of entry', (t) => {
 test('leave of one type on both sides of a weekend counts as consecutive days', (t) => {
   const person = since('2020-01-01', {leaves: [buildTestLeaveRow('sick', '2027-03-04', '2027-03-05')]})
   t.is(countUnbrokenLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08'), law), 5)
-  t.is(countUnbrokenLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08', {startsAtNoon: 1}), law), 0.5)
+  t.is(
+    countUnbrokenLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08', {startsAtNoon: 1}), law),
+    0.5,
+  )
   t.is(countUnbrokenLeaveDays(person, buildTestLeaveRow('personal', '2027-03-08', '2027-03-08'), law), 1)
 })
 
 test('a government employee gets 45 paid days of maternity leave per birth, however many leave forms cover it', (t) => {
   const whole = buildTestLeaveRow('maternity', '2027-03-01', '2027-05-29')
-  const leaves = [buildTestLeaveRow('maternity', '2025-03-01', '2025-05-29'), buildTestLeaveRow('maternity', '2027-03-01', '2027-03-31')]
+  const leaves = [
+    buildTestLeaveRow('maternity', '2025-03-01', '2025-05-29'),
+    buildTestLeaveRow('maternity', '2027-03-01', '2027-03-31'),
+  ]
   t.is(findFirstUnpaidDate(since('2020-01-01'), whole, law), null)
   t.is(findFirstUnpaidDate(since('2020-01-01', employee), whole, law), '2027-04-15')
-  t.is(findFirstUnpaidDate(since('2020-01-01', {...employee, leaves}), {...whole, fromDay: '2027-04-01'}, law), '2027-04-15')
+  t.is(
+    findFirstUnpaidDate(since('2020-01-01', {...employee, leaves}), {...whole, fromDay: '2027-04-01'}, law),
+    '2027-04-15',
+  )
 })
 
 test('paternity leave is paid through the thirtieth day after the birth', (t) => {
@@ -126,9 +149,13 @@ test('paternity leave is paid through the thirtieth day after the birth', (t) =>
 })
 
 test('only a first ordination after the qualifying service is paid, for 120 days', (t) => {
-  const unpaidFrom = (person: LeavePerson) => findFirstUnpaidDate(person, buildTestLeaveRow('ordination', '2027-03-01', '2027-07-31'), law)
+  const unpaidFrom = (person: LeavePerson) =>
+    findFirstUnpaidDate(person, buildTestLeaveRow('ordination', '2027-03-01', '2027-07-31'), law)
   t.is(unpaidFrom(since('2026-03-01')), '2027-06-29')
   t.is(unpaidFrom(since('2026-03-02')), '2027-03-01')
   t.is(unpaidFrom(since('2026-03-01', employee)), '2027-03-01')
-  t.is(unpaidFrom(since('2020-01-01', {leaves: [buildTestLeaveRow('ordination', '2025-07-01', '2025-07-15')]})), '2027-03-01')
+  t.is(
+    unpaidFrom(since('2020-01-01', {leaves: [buildTestLeaveRow('ordination', '2025-07-01', '2025-07-15')]})),
+    '2027-03-01',
+  )
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {countLeaveDays, countLeaveCalendarDays, leaveSpansOverlap} from '#modules/personnel/leave/days.ts'
+import {countLeaveCalendarDays, countLeaveDays, leaveSpansOverlap} from '#modules/personnel/leave/days.ts'
 import {leaveKinds} from '#modules/personnel/leave/leave.ts'
 import {buildHolidayCalendar} from '#thai'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {officialLeavePath, leavePath} from '#modules/personnel/leave/leave.ts'
+import {leavePath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
 import {person} from '../../../support/people.ts'
@@ -18,7 +18,11 @@ test('leave that a unit head approved beyond their delegated authority remains a
   await postAcceptedForm(t, clerk, mend, {...leave, why: 'ไม่ได้ส่งฐานะมา', version: '1'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-10-29', '2027-06-01'), ['not-applicable', 'breached'])
   const higher = {...leave, signedAs: 'governor', why: 'ปฏิบัติราชการแทน', version: '2'}
-  t.regex(extractFieldError(await clerk.post(mend, higher), 'signedAs'), /อำนาจ/, 'nothing shows that she had that power')
+  t.regex(
+    extractFieldError(await clerk.post(mend, higher), 'signedAs'),
+    /อำนาจ/,
+    'nothing shows that she had that power',
+  )
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   await person(deps, {roles: ['deputy-governor'], unitId: provinceId, name: signed.decidedByName})
   await postAcceptedForm(t, clerk, mend, higher)
@@ -27,7 +31,9 @@ test('leave that a unit head approved beyond their delegated authority remains a
 
 test('the delegation rule is undecided if the signer’s capacity is not recorded, and an on-screen approval records the capacity', async (t) => {
   const {deps, id, clerk, head} = await leaveOffice(t)
-  const path = leavePath(await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}))
+  const path = leavePath(
+    await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}),
+  )
   t.like(await readStoredRuleResult(deps, clerk, rule), {outcome: 'undecided', mend: `${path}/correction`})
   await postAcceptedForm(t, clerk, `${path}/mistake`, {wrong: 'decision', why: 'ยังไม่ได้ลงนาม', version: '1'})
   await postAcceptedForm(t, head, `${path}/decision`, {outcome: 'approve', signedAs: 'department', version: '2'})

@@ -13,7 +13,8 @@ async function office(t: ExecutionContext) {
   const {deps, id, treasury, named} = await leaveOffice(t)
   const held = async (half = winter, who = {id, unitId: treasury}) =>
     (await loadHalfYearLeave(deps.db, [who], half)).get(who.id)
-  const took = (...more: [Parameters<typeof insertTestLeave>[2], Parameters<typeof insertTestLeave>[3]?]) => insertTestLeave(deps, id, ...more)
+  const took = (...more: [Parameters<typeof insertTestLeave>[2], Parameters<typeof insertTestLeave>[3]?]) =>
+    insertTestLeave(deps, id, ...more)
   return {deps, id, named, held, took}
 }
 

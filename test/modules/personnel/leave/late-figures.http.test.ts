@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {officialLeavePath, leavePath, officialLeaveTotalPath, leaveTotalsPath} from '#modules/personnel/leave/leave.ts'
+import {leavePath, leaveTotalsPath, officialLeavePath, officialLeaveTotalPath} from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {moveOfficialToUnit} from '../../../support/performance/appraisals.ts'
 import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
@@ -23,7 +23,8 @@ async function office(t: ExecutionContext) {
     figures: async () => (await year()).halfYears[0].figures,
     total: async (typed: Record<string, string>, half = winter) =>
       t.is((await submitWithOverrides(clerk, officialLeaveTotalPath(half, id), typed)).status, 303),
-    paper: (kind: string, from: string) => postAcceptedForm(t, clerk, `${officialLeavePath(id)}/paper`, {kind, from, ...signed}),
+    paper: (kind: string, from: string) =>
+      postAcceptedForm(t, clerk, `${officialLeavePath(id)}/paper`, {kind, from, ...signed}),
   }
 }
 
@@ -117,7 +118,9 @@ test('vacation days in a total reduce the carry-over, and a total that omits vac
   t.like(await year(), {carried: 10})
   await total({leaveDays: '2'}, lastSummer)
   t.like(await year(), {carried: null})
-  await (await uploadAndPreview(clerk, importOf(lastSummer), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาพักผ่อน', 'สมชาย ใจดี,0,0,7'])).confirm()
+  await (
+    await uploadAndPreview(clerk, importOf(lastSummer), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาพักผ่อน', 'สมชาย ใจดี,0,0,7'])
+  ).confirm()
   t.like(await year(), {carried: 3})
   await total({vacationDays: '4'})
   t.like((await year()).balances[0], {used: 4, left: 9})
@@ -127,7 +130,9 @@ test('a decided leave form still prints as signed after earlier leave and the ca
   const {deps, id, clerk, head, paper, total} = await office(t)
   const sick = leavePath(await insertTestLeave(deps, id, ['sick', '2026-12-02', '2026-12-02'], {state: 'waiting'}))
   await postAcceptedForm(t, head, `${sick}/decision`, {outcome: 'approve', version: '1'})
-  const ofEarlierRelease = await insertTestLeave(deps, id, ['sick', '2026-12-15', '2026-12-15'], {decidedOn: '2026-10-30'})
+  const ofEarlierRelease = await insertTestLeave(deps, id, ['sick', '2026-12-15', '2026-12-15'], {
+    decidedOn: '2026-10-30',
+  })
   const forms = [sick, await paper('vacation', '1/12/2569'), leavePath(ofEarlierRelease)]
   const prints = () => Array.fromAsync(forms, (at) => readPageModel(clerk, `${at}/print`))
   const before = await prints()

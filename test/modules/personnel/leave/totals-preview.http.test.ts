@@ -47,7 +47,8 @@ test('the occasions and days of sick and personal leave are summed, and a table 
     t.like(await figures(clerk), {leaveDays, leaveTimes: 3})
   }
   t.regex((await uploadCsvLines(clerk, path, ['ชื่อ-สกุล,ลาป่วย', 'สมชาย ใจดี,2'])).text, /วันลากิจ: [^<]*เพิ่มคอลัมน์นี้/)
-  const withSum = (sum: number) => uploadCsvLines(clerk, path, ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาป่วยและลากิจ', `สมชาย ใจดี,2,1,${sum}`])
+  const withSum = (sum: number) =>
+    uploadCsvLines(clerk, path, ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาป่วยและลากิจ', `สมชาย ใจดี,2,1,${sum}`])
   t.regex((await withSum(4)).text, /รวมได้ 3/)
   t.is((await withSum(3)).status, 303)
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf} from '../../../support/database.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 
@@ -154,15 +154,18 @@ test('a comparison reveals nothing about other offices to a clerk, and no one ca
   t.is((await himself.post(at, {right: 'ours', ids: (await items(at)).map(({id}) => id)})).status, 409)
 })
 
-onceOf(test)('an unknown DPIS value raises one question, and a comparison uploaded by mistake can be deleted', async (t) => {
-  const {deps, hr, compare, page, shown} = await desk(t)
-  const at = await compare([{...same, per_status: '2'}])
-  const {action, form, questions} = (await page(at)).reading
-  await hr.post(action, {version: String(form.version), [questions[0].field.name]: 'พ้นจากราชการ'})
-  t.deepEqual(await shown(at), [['สถานะ', 'ปฏิบัติราชการ', 'พ้นจากราชการ']])
-  t.is((await hr.post(`${at}/removal`)).status, 303)
-  t.deepEqual(await deps.db.selectFrom('difference').select('id').execute(), [])
-})
+onceOf(test)(
+  'an unknown DPIS value raises one question, and a comparison uploaded by mistake can be deleted',
+  async (t) => {
+    const {deps, hr, compare, page, shown} = await desk(t)
+    const at = await compare([{...same, per_status: '2'}])
+    const {action, form, questions} = (await page(at)).reading
+    await hr.post(action, {version: String(form.version), [questions[0].field.name]: 'พ้นจากราชการ'})
+    t.deepEqual(await shown(at), [['สถานะ', 'ปฏิบัติราชการ', 'พ้นจากราชการ']])
+    t.is((await hr.post(`${at}/removal`)).status, 303)
+    t.deepEqual(await deps.db.selectFrom('difference').select('id').execute(), [])
+  },
+)
 
 test('withdrawing a comparison also removes its differences that await entry in DPIS', async (t) => {
   const {hr, compare, shown, decide} = await desk(t)

@@ -8,7 +8,11 @@ import {consoleCaller} from '../../../support/console.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {person, signedInClient} from '../../../support/people.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {
+  insertOfficialFromForm,
+  newOfficialInput,
+  postOfficialCorrection,
+} from '../../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {seededUnits} from '../../../support/personnel/units.ts'
@@ -125,7 +129,11 @@ test('the first import raises no alert, while a later import cannot remove a gov
   const top = {unit: provincialOffice, positionTitle: governor}
   await send(personnelWorkbookRow(1, top), personnelWorkbookRow(2))
   t.deepEqual(await alertTexts(auditor), [])
-  await send(personnelWorkbookRow(1, {...top, status: left.status}), personnelWorkbookRow(2, {status: left.status}), personnelWorkbookRow(3, top))
+  await send(
+    personnelWorkbookRow(1, {...top, status: left.status}),
+    personnelWorkbookRow(2, {status: left.status}),
+    personnelWorkbookRow(3, top),
+  )
   const gone = await deps.db
     .selectFrom('official')
     .select('positionTitle')

@@ -1,6 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {loadLastSignatureLines, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  loadLastSignatureLines,
+  postPaperSignature,
+  readApprovalPage,
+  signRequestOnScreen,
+} from '../../../support/services/paper-office.ts'
 
 const name = 'นายวีระ รับมอบ'
 type Line = Record<string, string>
@@ -44,7 +50,11 @@ test('a delegate for an agency signs on paper only the orders that stay within t
     const print = await hr.client.get(`${paper}/print?part=document&signer=${delegate.accountId}`)
     t.is(print.text.includes(name), isCovered, why)
     t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
-    const penned = await postPaperSignature(office, hr, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
+    const penned = await postPaperSignature(office, hr, paper, {
+      outcome: 'approve',
+      signer: delegate,
+      signedOn: '15/1/2570',
+    })
     t.is(penned.status, isCovered ? 303 : 422, why)
     if (isCovered) t.is((await loadLastSignatureLines(office, paper))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
     for (const path of [`${order}`, `${paper}/print`]) t.is((await delegate.client.get(path)).status, 404, why)

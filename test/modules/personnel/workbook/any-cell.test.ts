@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
-import {goodOfficial, goodRow, readTestRows, buildRejectedRowsSheet, buildTestSheet} from './one-row.ts'
+import {buildRejectedRowsSheet, buildTestSheet, goodOfficial, goodRow, readTestRows} from './one-row.ts'
 
 /** For each column heading, equivalent ways to write the cell of one official. */
 const styles: Record<string, Cell[]> = {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {listTestRowHints, readTestOfficial, readTestSheets, listTestRowErrors, buildTestSheet} from './one-row.ts'
+import {buildTestSheet, listTestRowErrors, listTestRowHints, readTestOfficial, readTestSheets} from './one-row.ts'
 
 test('a date is parsed from every supported format, with the day before the month in numeric dates', (t) => {
   const written: Cell[] = [

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {goodRow, readTestSheets, readTestRows, buildTestSheet} from './one-row.ts'
+import {buildTestSheet, goodRow, readTestRows, readTestSheets} from './one-row.ts'
 
 const withHeadings = (headings: (string | null)[], ...rows: {row: number; cells: (string | null)[]}[]) =>
   readTestSheets({name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false})

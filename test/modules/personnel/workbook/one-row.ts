@@ -14,7 +14,13 @@ import type {Lang} from '#thai'
 
 export const today = '2027-01-15'
 
-const unit = (id: string, name: string, abbreviation: string | null, parentId: string | null, kind: string): ImportUnit => ({
+const unit = (
+  id: string,
+  name: string,
+  abbreviation: string | null,
+  parentId: string | null,
+  kind: string,
+): ImportUnit => ({
   id,
   name,
   abbreviation,

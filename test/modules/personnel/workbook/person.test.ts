@@ -1,5 +1,5 @@
 import test from 'ava'
-import {goodOfficial, listTestRowHints, readTestOfficial, listTestRowErrors} from './one-row.ts'
+import {goodOfficial, listTestRowErrors, listTestRowHints, readTestOfficial} from './one-row.ts'
 
 const id = 'เลขประจำตัวประชาชน'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {listTestRowHints, readTestOfficial, readTestRows, listTestRowErrors} from './one-row.ts'
+import {listTestRowErrors, listTestRowHints, readTestOfficial, readTestRows} from './one-row.ts'
 
 test('the codes O1–O4 and K1–K5 give the position type and level, ignoring letter case and spaces', (t) => {
   const levels: Record<string, [string, string]> = {
@@ -30,7 +30,9 @@ test('the prefixes ประเภท (type) and ระดับ (level) are rem
 
 test('the ambiguous level codes M, S and D are rejected, with a hint listing the possible meanings', (t) => {
   for (const code of ['M1', 's 2', 'D1', 'M', 'ระดับ S1']) {
-    t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code}), [['ระดับ', 'workbook.positionLevel.ambiguous']])
+    t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code}), [
+      ['ระดับ', 'workbook.positionLevel.ambiguous'],
+    ])
     const [hint = ''] = listTestRowHints({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code})
     t.true(hint.includes('อำนวยการ') && hint.includes('บริหาร'))
   }
@@ -39,7 +41,9 @@ test('the ambiguous level codes M, S and D are rejected, with a hint listing the
 })
 
 test('a level from another position type is rejected, with a hint listing the valid levels', (t) => {
-  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'}), [['ระดับ', 'workbook.positionLevel.otherType']])
+  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'}), [
+    ['ระดับ', 'workbook.positionLevel.otherType'],
+  ])
   t.true(listTestRowHints({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'})[0]?.includes('ปฏิบัติงาน, ชำนาญงาน, อาวุโส, ทักษะพิเศษ'))
   t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'O1'}), [['ระดับ', 'workbook.positionLevel.otherType']])
   t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'ชำนาญการชั้นเอก'}), [
@@ -135,7 +139,8 @@ test('a malformed, zero or negative salary is rejected', (t) => {
     ['ตามวุฒิ', 'money.unreadable'],
     ['25 470', 'money.unreadable'],
   ]
-  for (const [written, key] of refused) t.deepEqual(listTestRowErrors({เงินเดือน: written}), [['เงินเดือน', key]], String(written))
+  for (const [written, key] of refused)
+    t.deepEqual(listTestRowErrors({เงินเดือน: written}), [['เงินเดือน', key]], String(written))
   t.is(listTestRowErrors({เงินเดือน: {bad: 'error', text: '#REF!'}})[0]?.[1], 'workbook.cell.error')
 })
 
@@ -144,7 +149,10 @@ test('a salary above the level’s ceiling is accepted with a warning, and one a
   const {rows, warnings} = readTestRows({เงินเดือน: '58,390.01'})
   t.is(rows.length, 1)
   t.like(warnings, [{row: 2, column: 'เงินเดือน', problem: {key: 'workbook.salary.aboveCeiling'}}])
-  t.deepEqual(readTestRows({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings, [])
+  t.deepEqual(
+    readTestRows({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings,
+    [],
+  )
 })
 
 test('known statuses are accepted, an unknown status is rejected, and a missing status defaults to at work', (t) => {

@@ -1,6 +1,13 @@
 import test from 'ava'
 import type {Cell, Sheet} from '#lib/sheets'
-import {goodOfficial, validNationalIds, readTestSheets, readTestRows, buildRejectedRowsSheet, buildTestSheet} from './one-row.ts'
+import {
+  buildRejectedRowsSheet,
+  buildTestSheet,
+  goodOfficial,
+  readTestRows,
+  readTestSheets,
+  validNationalIds,
+} from './one-row.ts'
 
 const bad = {เงินเดือน: 'ตามวุฒิ', วันเกิด: '13/2/45', ชื่อ: '<b>=1+1</b>', โทรศัพท์: '=1+1', หมายเหตุ: 'ของเดิม'}
 

@@ -1,6 +1,13 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {goodOfficial, readTestOfficial, readTestSheets, readTestRows, listTestRowErrors, buildTestSheet} from './one-row.ts'
+import {
+  buildTestSheet,
+  goodOfficial,
+  listTestRowErrors,
+  readTestOfficial,
+  readTestRows,
+  readTestSheets,
+} from './one-row.ts'
 
 test('a valid row is read as the expected official, without errors or warnings', (t) => {
   const {read, rows, refused, problems, warnings} = readTestRows({})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {listTestRowHints, readTestOfficial, readTestRows, listTestRowErrors} from './one-row.ts'
+import {listTestRowErrors, listTestRowHints, readTestOfficial, readTestRows} from './one-row.ts'
 
 const unitOf = (unit: string, group: string | null = null) => readTestOfficial({หน่วยงาน: unit, กลุ่มงาน: group}).unitId
 

@@ -8,7 +8,14 @@ import {loadModuleRoutes} from '#web'
 import {onceOf} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
-import {generateTotpCode, factorOffice, withSessionFromResponse, hasValidSession, password, personWithPassword} from '../../../support/services/mfa.ts'
+import {
+  factorOffice,
+  generateTotpCode,
+  hasValidSession,
+  password,
+  personWithPassword,
+  withSessionFromResponse,
+} from '../../../support/services/mfa.ts'
 
 const once = onceOf(test)
 
@@ -36,36 +43,48 @@ test('an authenticator app is activated by its first correct code, after which a
   const wanted = (await atGate.get('/account/sessions?x=1')).location ?? ''
   const gate = (await atGate.get(wanted)).location ?? ''
   t.is(gate, '/sign-in/factor?to=%2Faccount%2Fsessions%3Fx%3D1')
-  const passed = await atGate.post(gate, {code: thaiDigits(generateTotpCode(key, deps.clock.now()).replace(/^.../, '$& '))})
+  const passed = await atGate.post(gate, {
+    code: thaiDigits(generateTotpCode(key, deps.clock.now()).replace(/^.../, '$& ')),
+  })
   t.is(passed.location, '/account/sessions?x=1')
-  t.deepEqual([await hasValidSession(withSessionFromResponse(atGate, passed)), await hasValidSession(atGate)], [true, false])
+  t.deepEqual(
+    [await hasValidSession(withSessionFromResponse(atGate, passed)), await hasValidSession(atGate)],
+    [true, false],
+  )
 
   const tables = ['accountFactor', 'session', 'eventPayload'] as const
   const stored = JSON.stringify(await Promise.all(tables.map((it) => deps.db.selectFrom(it).selectAll().execute())))
   for (const secret of [key, ...app.codes]) t.false(stored.includes(secret.replace(/[ -]/g, '')))
 })
 
-once('a session awaiting the second factor cannot open pages or change factors, and can only sign out or expire', async (t) => {
-  const {deps, owner, signIn, wait} = await factorOffice(t)
-  const who = await owner(['administrator', 'governor'])
-  const atGate = await signIn(who)
-  t.is((await atGate.getJson('/sign-in/factor')).status, 200, 'it is a session, and not nobody')
-  for (const {path, methods} of (await loadModuleRoutes(deps)).stack.filter((it) => it.path !== '/health')) {
-    const pagePath = String(path).replace(/:\w+/g, newId())
-    t.is((await (methods.includes('GET') ? atGate.getJson(pagePath) : atGate.postJson(pagePath))).status, 401, pagePath)
-  }
-  for (const step of ['app', 'passkey']) {
-    t.is((await atGate.get(`/sign-in/factor/${step}`)).location, '/sign-in/factor')
-    t.is((await atGate.post(`/sign-in/factor/${step}`, {code: '123456'})).location, '/sign-in/factor')
-  }
-  for (const fields of [{}, {password}, {answer: '{'}, {answer: 'null'}, {code: ['1', '2']}, {code: '๑'.repeat(99)}])
-    t.is((await atGate.postJson('/sign-in/factor', fields)).status, 422)
-  await atGate.post('/sign-out')
-  t.is((await atGate.getJson('/sign-in/factor')).status, 401)
-  const late = await signIn(who)
-  wait(30 * 60)
-  t.is((await late.postJson('/sign-in/factor', {code: who.codes[0]})).status, 401)
-})
+once(
+  'a session awaiting the second factor cannot open pages or change factors, and can only sign out or expire',
+  async (t) => {
+    const {deps, owner, signIn, wait} = await factorOffice(t)
+    const who = await owner(['administrator', 'governor'])
+    const atGate = await signIn(who)
+    t.is((await atGate.getJson('/sign-in/factor')).status, 200, 'it is a session, and not nobody')
+    for (const {path, methods} of (await loadModuleRoutes(deps)).stack.filter((it) => it.path !== '/health')) {
+      const pagePath = String(path).replace(/:\w+/g, newId())
+      t.is(
+        (await (methods.includes('GET') ? atGate.getJson(pagePath) : atGate.postJson(pagePath))).status,
+        401,
+        pagePath,
+      )
+    }
+    for (const step of ['app', 'passkey']) {
+      t.is((await atGate.get(`/sign-in/factor/${step}`)).location, '/sign-in/factor')
+      t.is((await atGate.post(`/sign-in/factor/${step}`, {code: '123456'})).location, '/sign-in/factor')
+    }
+    for (const fields of [{}, {password}, {answer: '{'}, {answer: 'null'}, {code: ['1', '2']}, {code: '๑'.repeat(99)}])
+      t.is((await atGate.postJson('/sign-in/factor', fields)).status, 422)
+    await atGate.post('/sign-out')
+    t.is((await atGate.getJson('/sign-in/factor')).status, 401)
+    const late = await signIn(who)
+    wait(30 * 60)
+    t.is((await late.postJson('/sign-in/factor', {code: who.codes[0]})).status, 401)
+  },
+)
 
 test('a code works only once, even if sent twice concurrently, and 30 seconds of clock drift are tolerated', async (t) => {
   const {deps, owner, pass, signIn, wait} = await factorOffice(t)
@@ -133,7 +152,10 @@ test('an office can require a second factor by role, starting from the next sign
   await demand(['auditor', 'governor'])
   const setting = (await asAdmin.get('/settings/factor.roles')).text
   t.deepEqual(setting.match(/(?<=value=")[a-z-]+(?=" checked)/g), ['governor', 'auditor'])
-  t.deepEqual([await hasValidSession(nobody.as(auditor.cookie)), await hasValidSession(await signIn(clerk))], [true, true])
+  t.deepEqual(
+    [await hasValidSession(nobody.as(auditor.cookie)), await hasValidSession(await signIn(clerk))],
+    [true, true],
+  )
 
   const atGate = await signIn(auditor)
   t.regex((await atGate.get('/sign-in/factor')).text, /สำนักงานกำหนดให้บทบาทของท่าน/)
@@ -153,7 +175,11 @@ test('signing in by password link still requires the second factor, but demo sig
   const {pathname} = new URL((await asAdmin.postJson(`/accounts/${who.accountId}/links`)).json().link)
   const linked = withSessionFromResponse(nobody, await nobody.post(pathname, {password, passwordAgain: password}))
   t.is((await linked.get('/sign-in')).location, '/sign-in/factor')
-  t.true(await hasValidSession(withSessionFromResponse(nobody, await nobody.post('/demo/sign-in', {account: who.accountName}))))
+  t.true(
+    await hasValidSession(
+      withSessionFromResponse(nobody, await nobody.post('/demo/sign-in', {account: who.accountName})),
+    ),
+  )
 })
 
 once('a page runs no extra queries for a user who has a second factor', async (t) => {

@@ -4,7 +4,7 @@ import {resetFactor} from '#services/accounts'
 import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
-import {factorOffice, withSessionFromResponse, hasValidSession} from '../../../support/services/mfa.ts'
+import {factorOffice, hasValidSession, withSessionFromResponse} from '../../../support/services/mfa.ts'
 import {setConfirmedEmail, withMail} from '../../../support/services/smtp.ts'
 
 const reason = 'โทรศัพท์ตกน้ำ'

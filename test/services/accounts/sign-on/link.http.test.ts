@@ -1,13 +1,13 @@
 import test from 'ava'
 import {transact} from '#core'
-import {grantRole, createPasswordLink} from '#services/accounts'
-import {linkAccountToOfficial} from '#services/accounts/account.actions.ts'
+import {createPasswordLink, grantRole} from '#services/accounts'
+import {linkAccountToOfficial} from '#services/accounts/account/account.actions.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {generateTotpCode} from '../../../support/services/mfa.ts'
-import {setConfirmedEmail, advanceClockMinutes} from '../../../support/services/smtp.ts'
+import {advanceClockMinutes, setConfirmedEmail} from '../../../support/services/smtp.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
-import {setUpSignOnOffice, createSignOnAccount, password} from './office.ts'
+import {createSignOnAccount, password, setUpSignOnOffice} from './office.ts'
 
 const proof = '/sign-on/proof'
 const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
@@ -29,7 +29,11 @@ test('the first sign-on finds the account by national ID and later ones by OIDC 
 
 test('an email address matches an account only if both Mukda and the provider have verified it, and a name never matches', async (t) => {
   const {deps, provider, unitId, browser, pid, links} = await setUpSignOnOffice(t)
-  await setConfirmedEmail(deps, (await createSignOnAccount(deps, unitId, 'malee', null)).accountId, 'malee@office.example')
+  await setConfirmedEmail(
+    deps,
+    (await createSignOnAccount(deps, unitId, 'malee', null)).accountId,
+    'malee@office.example',
+  )
   const email = 'Malee@office.example'
   provider.people = {
     unverified: {email, email_verified: false},

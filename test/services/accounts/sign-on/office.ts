@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps, Role} from '#core'
 import {once} from '#lib'
-import {hashPassword} from '#services/accounts/password.ts'
+import {hashPassword} from '#services/accounts/password/password.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -16,7 +16,13 @@ const passwordHash = once(() => hashPassword(password))
  * Creates an account with a password. Unless `pid` is null, the account is linked to a new personnel file with that
  * national ID.
  */
-export async function createSignOnAccount(deps: Deps, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
+export async function createSignOnAccount(
+  deps: Deps,
+  unitId: string,
+  accountName: string,
+  pid: string | null,
+  roles: Role[] = [],
+) {
   const officialId = pid === null ? null : await insertTestOfficial(deps, unitId, {nationalId: pid})
   const made = await person(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
   const known = {accountName, passwordHash: await passwordHash()}

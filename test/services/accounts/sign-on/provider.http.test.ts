@@ -12,36 +12,39 @@ const minutes = (count: number) => Math.floor(Date.now() / 1000) + count * 60
 
 type Fault = [how: Partial<TestProvider>, told: string, why: string]
 
-once('an invalid or failed provider response signs no one in, and users see advice while the administrator sees the cause', async (t) => {
-  const {provider, pid, browser, admin, links} = await setUpSignOnOffice(t)
-  const faults: Fault[] = [
-    [{lie: 'forged'}, 'untrusted', 'signature'],
-    [{lie: 'unsigned'}, 'untrusted', 'signature'],
-    [{lie: {iss: 'https://other.invalid'}}, 'untrusted', 'issuer'],
-    [{lie: {aud: 'other'}}, 'untrusted', 'audience'],
-    [{lie: {nonce: 'other'}}, 'untrusted', 'nonce'],
-    [{lie: {nonce: undefined}}, 'untrusted', 'nonce'],
-    [{lie: {sub: 'other'}}, 'untrusted', 'unreadable'],
-    [{lie: {iat: minutes(-70), exp: minutes(-60)}}, 'clock', 'clock'],
-    [{lie: {iat: minutes(60), exp: minutes(70)}}, 'clock', 'clock'],
-    ...['/', '/token', '/jwks', '/me'].flatMap((at): Fault[] => [
-      [{trouble: {at, how: 'down'}}, 'down', 'down'],
-      [{trouble: {at, how: 'fails'}}, 'down', 'down'],
-      [{trouble: {at, how: 'babbles'}}, 'untrusted', 'unreadable'],
-    ]),
-  ]
-  for (const [how, told, why] of faults) {
-    Object.assign(provider, {lie: null, trouble: null}, how)
-    const his = browser()
-    const {status, text} = await his.signOn(pid)
-    t.deepEqual([status, his.isIn(), text.includes(textOf(`fault.${told}`))], [409, false, true], JSON.stringify(how))
-    const trial = await browser(admin.cookie).signOn(pid, '/sign-on/trial')
-    t.deepEqual([trial.status, trial.text.includes(textOf(`why.${why}`))], [200, true], JSON.stringify(how))
-  }
-  t.deepEqual(await links(), [])
-  Object.assign(provider, {trouble: null, lie: {iat: minutes(-3), exp: minutes(-2)}})
-  t.is((await browser().signOn(pid)).at.pathname, '/')
-})
+once(
+  'an invalid or failed provider response signs no one in, and users see advice while the administrator sees the cause',
+  async (t) => {
+    const {provider, pid, browser, admin, links} = await setUpSignOnOffice(t)
+    const faults: Fault[] = [
+      [{lie: 'forged'}, 'untrusted', 'signature'],
+      [{lie: 'unsigned'}, 'untrusted', 'signature'],
+      [{lie: {iss: 'https://other.invalid'}}, 'untrusted', 'issuer'],
+      [{lie: {aud: 'other'}}, 'untrusted', 'audience'],
+      [{lie: {nonce: 'other'}}, 'untrusted', 'nonce'],
+      [{lie: {nonce: undefined}}, 'untrusted', 'nonce'],
+      [{lie: {sub: 'other'}}, 'untrusted', 'unreadable'],
+      [{lie: {iat: minutes(-70), exp: minutes(-60)}}, 'clock', 'clock'],
+      [{lie: {iat: minutes(60), exp: minutes(70)}}, 'clock', 'clock'],
+      ...['/', '/token', '/jwks', '/me'].flatMap((at): Fault[] => [
+        [{trouble: {at, how: 'down'}}, 'down', 'down'],
+        [{trouble: {at, how: 'fails'}}, 'down', 'down'],
+        [{trouble: {at, how: 'babbles'}}, 'untrusted', 'unreadable'],
+      ]),
+    ]
+    for (const [how, told, why] of faults) {
+      Object.assign(provider, {lie: null, trouble: null}, how)
+      const his = browser()
+      const {status, text} = await his.signOn(pid)
+      t.deepEqual([status, his.isIn(), text.includes(textOf(`fault.${told}`))], [409, false, true], JSON.stringify(how))
+      const trial = await browser(admin.cookie).signOn(pid, '/sign-on/trial')
+      t.deepEqual([trial.status, trial.text.includes(textOf(`why.${why}`))], [200, true], JSON.stringify(how))
+    }
+    t.deepEqual(await links(), [])
+    Object.assign(provider, {trouble: null, lie: {iat: minutes(-3), exp: minutes(-2)}})
+    t.is((await browser().signOn(pid)).at.pathname, '/')
+  },
+)
 
 once('a request to an unresponsive provider times out, and the sign-in page never contacts the provider', async (t) => {
   const {client, provider, browser} = await setUpSignOnOffice(t)
@@ -88,35 +91,42 @@ test('the trial sign-on shows each step, signs no one in, and reveals neither th
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })
 
-quick(once)('ThaiD is recognised by name or issuer URL, and configuration errors name the variables without their values', (t) => {
-  const read = (OIDC_ISSUER: string) => readConfig({OIDC_ISSUER, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider
-  t.like(read('ThaiD'), {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid', trialOnly: false})
-  t.deepEqual(read(read('thaid')?.issuer ?? ''), read('thaid'))
-  t.like(read(read('thaid-sandbox')?.issuer ?? ''), {trialOnly: true})
-  t.like(read('https://sso.invalid/realm'), {name: 'sso.invalid', scopes: 'openid email', nationalIdClaim: null})
-  for (const wrong of [
-    'http://sso.invalid',
-    'https://me:hidden@sso.invalid',
-    'https://sso.invalid/.well-known/x',
-    'hidden',
-  ]) {
-    const {message} = t.throws(() => readConfig({OIDC_ISSUER: wrong}), {instanceOf: ConfigError})
-    t.regex(message, /^OIDC_ISSUER.*\nOIDC_CLIENT_ID.*\nOIDC_CLIENT_SECRET/)
-    t.notRegex(message, /hidden/)
-  }
-})
+quick(once)(
+  'ThaiD is recognised by name or issuer URL, and configuration errors name the variables without their values',
+  (t) => {
+    const read = (OIDC_ISSUER: string) =>
+      readConfig({OIDC_ISSUER, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider
+    t.like(read('ThaiD'), {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid', trialOnly: false})
+    t.deepEqual(read(read('thaid')?.issuer ?? ''), read('thaid'))
+    t.like(read(read('thaid-sandbox')?.issuer ?? ''), {trialOnly: true})
+    t.like(read('https://sso.invalid/realm'), {name: 'sso.invalid', scopes: 'openid email', nationalIdClaim: null})
+    for (const wrong of [
+      'http://sso.invalid',
+      'https://me:hidden@sso.invalid',
+      'https://sso.invalid/.well-known/x',
+      'hidden',
+    ]) {
+      const {message} = t.throws(() => readConfig({OIDC_ISSUER: wrong}), {instanceOf: ConfigError})
+      t.regex(message, /^OIDC_ISSUER.*\nOIDC_CLIENT_ID.*\nOIDC_CLIENT_SECRET/)
+      t.notRegex(message, /hidden/)
+    }
+  },
+)
 
-once('after sign-out, the provider asks the next user of the browser to authenticate, unless the prompt is switched off', async (t) => {
-  const {provider, pid, browser} = await setUpSignOnOffice(t)
-  const shared = browser()
-  await shared.signOn(pid)
-  await shared.go('/sign-out', {})
-  t.regex((await shared.go('/sign-on')).at.pathname, /^\/interaction/)
-  t.false(shared.isIn())
-  provider.config.prompt = null
-  await shared.go('/sign-on')
-  t.true(shared.isIn())
-})
+once(
+  'after sign-out, the provider asks the next user of the browser to authenticate, unless the prompt is switched off',
+  async (t) => {
+    const {provider, pid, browser} = await setUpSignOnOffice(t)
+    const shared = browser()
+    await shared.signOn(pid)
+    await shared.go('/sign-out', {})
+    t.regex((await shared.go('/sign-on')).at.pathname, /^\/interaction/)
+    t.false(shared.isIn())
+    provider.config.prompt = null
+    await shared.go('/sign-on')
+    t.true(shared.isIn())
+  },
+)
 
 quick(once)('the prompt defaults to `select_account` for Google, and an invalid `OIDC_PROMPT` is reported', (t) => {
   const read = (OIDC_ISSUER: string, OIDC_PROMPT = '') =>
@@ -128,7 +138,10 @@ quick(once)('the prompt defaults to `select_account` for Google, and an invalid 
   t.throws(() => read('thaid', 'none'), {message: /^OIDC_PROMPT/})
 })
 
-once('when no national ID is received, the trial sign-on explains that it must be granted at registration with the provider', async (t) => {
-  const {browser, admin} = await setUpSignOnOffice(t)
-  t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)
-})
+once(
+  'when no national ID is received, the trial sign-on explains that it must be granted at registration with the provider',
+  async (t) => {
+    const {browser, admin} = await setUpSignOnOffice(t)
+    t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)
+  },
+)

@@ -1,6 +1,14 @@
 // Ledger tests that examine the amounts of rows.
-import {type NumericLedger, createRareKeyPredicate, type LedgerTest, purchaseLedgerKinds, flagRowsWhere, groupAdjacentLines, transactionLedgerKinds} from './book.ts'
-import {hasPositiveAmount, skipNonPositiveAmounts} from './doubles.ts'
+import {
+  createRareKeyPredicate,
+  flagRowsWhere,
+  groupAdjacentLines,
+  type LedgerTest,
+  type NumericLedger,
+  purchaseLedgerKinds,
+  transactionLedgerKinds,
+} from './book.ts'
+import {hasPositiveAmount, skipNonPositiveAmounts} from './duplicate-payments.ts'
 
 const amountsWhere = (book: NumericLedger, is: (amount: number) => boolean) => ({
   hits: flagRowsWhere(book, (line) => is(book.amount[line]!)),
@@ -38,7 +46,10 @@ export const unusualAmountTest: LedgerTest = {
   defaults: () => ({times: 10}),
   skips: (book) => [
     ...skipNonPositiveAmounts(book),
-    {reason: 'fewOfParty', applies: createRareKeyPredicate(book, book.party, minPaymentsPerParty, hasPositiveAmount(book))},
+    {
+      reason: 'fewOfParty',
+      applies: createRareKeyPredicate(book, book.party, minPaymentsPerParty, hasPositiveAmount(book)),
+    },
   ],
   async find(book, {times}) {
     const {party, amount} = book
@@ -62,7 +73,11 @@ export const oneTimePayeeTest: LedgerTest = {
   defaults: () => ({least: 100_000_00}),
   async find(book, {least}) {
     const {party, amount} = book
-    const parties = groupAdjacentLines(await book.sorted([party], hasPositiveAmount(book)), (a, b) => party[a] === party[b], 1)
+    const parties = groupAdjacentLines(
+      await book.sorted([party], hasPositiveAmount(book)),
+      (a, b) => party[a] === party[b],
+      1,
+    )
     const once = parties.filter((lines) => lines.length === 1 && amount[lines[0]!]! >= least)
     return {hits: once.map((lines) => ({lines}))}
   },

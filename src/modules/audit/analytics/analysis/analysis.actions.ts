@@ -1,5 +1,5 @@
 import {type Caller, type Deps, type Tx, transact, translator} from '#core'
-import {conflict, pluckIds, newId, orNotFound} from '#lib'
+import {conflict, newId, orNotFound, pluckIds} from '#lib'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {lockEngagementForPapers} from '../../fieldwork/paper/working-paper.actions.ts'
@@ -20,8 +20,20 @@ import {
 import {getLedgerShape} from './book.store.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
 import {type AnalysisOutcome, runLedgerAnalyses} from './outcome.ts'
-import {loadResultProgress, ledgerResultRows, ledgerResultsByIds, listLedgerResults, loadLedgerTestDefaults} from './result.store.ts'
-import {parseAnalysisQuery, formatAnalysisName, describeAnalysisOutcome, describeAnalysis, serialiseAnalysisOutcome} from './result.ts'
+import {
+  ledgerResultRows,
+  ledgerResultsByIds,
+  listLedgerResults,
+  loadLedgerTestDefaults,
+  loadResultProgress,
+} from './result.store.ts'
+import {
+  describeAnalysis,
+  describeAnalysisOutcome,
+  formatAnalysisName,
+  parseAnalysisQuery,
+  serialiseAnalysisOutcome,
+} from './result.ts'
 
 const th = translator('th')
 
@@ -59,7 +71,9 @@ export async function queueLedgerTests(
   const payload = {ledgerId: ledger.id, ids}
   const jobId = await scheduleJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
   for (const run of runs) await ledgerResultRows.insert(tx, {...buildResultRow(ledger, run), jobId}, run.id)
-  const analysis = queries.map((each) => (queries.length > 1 ? formatAnalysisName(each.kind, th) : describeAnalysis(ledger, each, th)))
+  const analysis = queries.map((each) =>
+    queries.length > 1 ? formatAnalysisName(each.kind, th) : describeAnalysis(ledger, each, th),
+  )
   ledgerResultRows.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
   return ids
 }
@@ -97,7 +111,8 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
     for (const {row, outcome} of done) await ledgerResultRows.update(tx, row, serialiseAnalysisOutcome(outcome))
     const notable = done.filter(({outcome}) => outcome.hitCount > 0 || outcome.coverage.untested.length > 0)
     const lines = notable.map(
-      ({row: {kind}, outcome}) => `${formatAnalysisName(kind, th)} ${describeAnalysisOutcome(ledger, {kind, ...serialiseAnalysisOutcome(outcome)}, th)}`,
+      ({row: {kind}, outcome}) =>
+        `${formatAnalysisName(kind, th)} ${describeAnalysisOutcome(ledger, {kind, ...serialiseAnalysisOutcome(outcome)}, th)}`,
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
     ledgerResultRows.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
@@ -135,6 +150,9 @@ export async function saveLedgerResult(
 ): Promise<string> {
   await lockTestableEngagement(tx, ledger)
   const row = {...buildResultRow(ledger, params), ...serialiseAnalysisOutcome(outcome)}
-  const after = {analysis: describeAnalysis(ledger, params, th), analysisFound: describeAnalysisOutcome(ledger, row, th)}
+  const after = {
+    analysis: describeAnalysis(ledger, params, th),
+    analysisFound: describeAnalysisOutcome(ledger, row, th),
+  }
   return ledgerResultRows.add(tx, row, isSample(params.kind) ? 'sampled' : 'ended', {after})
 }

@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {readBaht} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {validateSamplingPlan, samplingPlanFields} from '../sampling/plan.fields.ts'
+import {samplingPlanFields, validateSamplingPlan} from '../sampling/plan.fields.ts'
 import {sampleKinds} from './analysis.ts'
 import {formatAnalysisName} from './result.ts'
 
@@ -30,7 +30,12 @@ export const testParameterFields = {
   perPair: field.integer(1, 500, {optional: true}),
 }
 
-export const validateTestParameters = ({from, to, least, limit}: Partial<Input<typeof testParameterFields>>): Problem[] => [
+export const validateTestParameters = ({
+  from,
+  to,
+  least,
+  limit,
+}: Partial<Input<typeof testParameterFields>>): Problem[] => [
   ...(from && to && to < from ? [problemAt('to', 'setting.problem.endsBeforeBegin')] : []),
   ...(least && limit && least > limit ? [problemAt('least', 'analysis.problem.leastAboveLimit')] : []),
 ]
@@ -70,7 +75,10 @@ export function parseStratumBounds(text: string | null): number[] | null {
 }
 
 /** Validates the sample form. `count` is the number of rows in the ledger. */
-export const validateLedgerSample = ({kind, bounds = null, ...plan}: Partial<SampleInput>, count: number): Problem[] => [
+export const validateLedgerSample = (
+  {kind, bounds = null, ...plan}: Partial<SampleInput>,
+  count: number,
+): Problem[] => [
   ...validateSamplingPlan(plan),
   ...((plan.size ?? 0) > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
   ...(kind === 'strata' && !parseStratumBounds(bounds)

@@ -3,12 +3,21 @@ import {conflict, notFound} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
 import {formatBaht} from '#thai'
-import {type Ctx, callerWithSubmission, field, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  callerWithSubmission,
+  field,
+  getPageReader,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {maxLedgerRows} from '../ledger/ledger.ts'
 import {defaultSamplingPlan} from '../sampling/plan.fields.ts'
 import {queueAllLedgerTests, queueLedgerTests, sampleLedger} from './analysis.actions.ts'
-import {validateLedgerSample, validateTestParameters, sampleFields, testParameterFields} from './analysis.fields.ts'
+import {sampleFields, testParameterFields, validateLedgerSample, validateTestParameters} from './analysis.fields.ts'
 import {exportRankingJob, isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {applyExplanationsToResults} from './explanation.ts'
@@ -18,17 +27,17 @@ import {draftFindingFromRow} from './ranking.actions.ts'
 import {rankingPage} from './ranking.page.ts'
 import {rankingSheet} from './ranking.sheet.ts'
 import {
+  assertLedgerTestable,
   crumbsToLedger,
   type LedgerContext,
   ledgerForms,
   ledgerRoute,
-  loadLedgerForTester,
   loadLedgerContext,
-  assertLedgerTestable,
+  loadLedgerForTester,
 } from './read-ledger.ts'
 import {explanationRoutes, resultRoutes} from './result.routes.ts'
-import {loadResultProgress, listLedgerResults, loadLedgerTestDefaults} from './result.store.ts'
-import {parseAnalysisQuery, latestTestResults, formatAnalysisName, describeAnalysis} from './result.ts'
+import {listLedgerResults, loadLedgerTestDefaults, loadResultProgress} from './result.store.ts'
+import {describeAnalysis, formatAnalysisName, latestTestResults, parseAnalysisQuery} from './result.ts'
 import {buildSampleQuery} from './samples.store.ts'
 import {samplesPage, testsPage} from './tests.page.ts'
 
@@ -94,7 +103,13 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       const like = await findPrefillQuery(ctx, deps, data)
       const sample = like && isSample(like.kind) ? like : null
       const {bounds = defaultBounds, side = sample && 'all', ...terms} = sample?.parameters ?? {}
-      return {kind: sample?.kind ?? 'random', ...defaultSamplingPlan, ...terms, side, bounds: bounds.map(formatBaht).join('\n')}
+      return {
+        kind: sample?.kind ?? 'random',
+        ...defaultSamplingPlan,
+        ...terms,
+        side,
+        bounds: bounds.map(formatBaht).join('\n'),
+      }
     },
     page: (data, t) => ({
       title: t('paper.sample.draw'),
@@ -162,7 +177,8 @@ function rankingRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: rankingRoute,
     view: 'audit/analysis/ranking',
-    page: async (ctx) => rankingPage(deps.db, await loadLedgerContext(ctx, deps), parseQueryParams(ctx), getPageReader(ctx, deps)),
+    page: async (ctx) =>
+      rankingPage(deps.db, await loadLedgerContext(ctx, deps), parseQueryParams(ctx), getPageReader(ctx, deps)),
   })
   router.get(`${rankingRoute}/rows.xlsx`, async (ctx) => {
     const sheet = await rankingSheet(deps.db, (await loadLedgerContext(ctx, deps)).ledger, getPageReader(ctx, deps))

@@ -58,13 +58,21 @@ export type AnalysisParameters = {
  * A test or sample with its parameters. `isEarlier` reproduces earlier releases, which ignored line suffixes in
  * document numbers and a test's `consults` columns.
  */
-export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<AnalysisParameters>; isEarlier?: boolean}
+export type AnalysisQuery<Kind = ResultKind> = {
+  kind: Kind
+  parameters: Partial<AnalysisParameters>
+  isEarlier?: boolean
+}
 
 /**
  * A row or group of rows flagged by a test, identified by line numbers. `note` holds the values for the message
  * `analysis.kind.<kind>.note`. Hits with a lower `grade` are listed first, regardless of amount.
  */
-export type LedgerHit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>; grade?: number}
+export type LedgerHit = {
+  lines: ArrayLike<number> & Iterable<number>
+  note?: NonNullable<Message['values']>
+  grade?: number
+}
 
 /** One row of a result's breakdown table: the totals for a first digit, an age band or a stratum. */
 export type BreakdownRow = {count: number; amount: number; drawn?: number}

@@ -6,7 +6,9 @@ import type {ResultKind, StoredHit} from './analysis.ts'
  * How each test measures the amount in question, labelled by `analysis.atIssue.<measure>`. For tests not listed, the
  * rows' full amounts are in question.
  */
-export const atIssueMeasures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>> = {
+export const atIssueMeasures: Partial<
+  Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>
+> = {
   aboveReference: 'reference',
   aboveBudget: 'budget',
   methodLimit: 'limit',

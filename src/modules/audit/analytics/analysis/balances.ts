@@ -1,6 +1,12 @@
 // Tests of balances, and of debits against credits.
 import {arabicDigits} from '#thai'
-import {countLedgerRowsWhere, type LedgerTest, buildSkippedRowsRemark, flagRowsWhere, groupAdjacentLines} from './book.ts'
+import {
+  buildSkippedRowsRemark,
+  countLedgerRowsWhere,
+  flagRowsWhere,
+  groupAdjacentLines,
+  type LedgerTest,
+} from './book.ts'
 
 /**
  * The normal balance side by account class: 1 (debit) for assets and expenses, and -1 (credit) for liabilities, equity

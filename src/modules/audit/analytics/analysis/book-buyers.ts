@@ -1,7 +1,12 @@
 // Encodes a ledger's procurement columns (buying office, project, subject, method and status) as numbers.
 import {wordKey} from '#lib/tables'
-import {parseProcurementMethod, isProjectNumber, parseContractStatus, extractPurchaseSubject} from '../ledger/procurement.ts'
-import {type NumericLedger, groupAdjacentLinesByBuyer} from './book.ts'
+import {
+  extractPurchaseSubject,
+  isProjectNumber,
+  parseContractStatus,
+  parseProcurementMethod,
+} from '../ledger/procurement.ts'
+import {groupAdjacentLinesByBuyer, type NumericLedger} from './book.ts'
 
 /** Hashes a text to 48 bits. Collisions are very unlikely among 500,000 texts, so the texts need not stay in memory. */
 function hashText(text: string): number {

@@ -5,18 +5,18 @@ import {parseLedgerFields, priceFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {getNormalBalanceSide} from './balances.ts'
 import {
-  amountField,
-  type NumericLedger,
-  type NumericLedgerColumn,
+  ageingStartField,
   allocateNumericLedger,
-  procurementColumns,
+  amountField,
   groupAdjacentLines,
   type LedgerShape,
-  ageingStartField,
+  type NumericLedger,
+  type NumericLedgerColumn,
+  procurementColumns,
 } from './book.ts'
 import {createProcurementEncoders, splitSeriesByOffice} from './book-buyers.ts'
 import {listExpectedLedgerFields} from './cells.ts'
-import {hashNumberTokens, createSeriesParser, tokeniseDocumentNumber} from './document-number.ts'
+import {createSeriesParser, hashNumberTokens, tokeniseDocumentNumber} from './document-number.ts'
 
 const rowBatchSize = 2000
 
@@ -126,7 +126,12 @@ const textBatchSize = 500
  * Resolves hash collisions by replacing each hash with the number of the first line that has an equivalent text. Only
  * rows that share a hash are read again.
  */
-async function resolveHashCollisions(db: Reader, ledgerId: string, book: NumericLedger, column: 'number' | 'reference'): Promise<void> {
+async function resolveHashCollisions(
+  db: Reader,
+  ledgerId: string,
+  book: NumericLedger,
+  column: 'number' | 'reference',
+): Promise<void> {
   const hashes = book[column]
   const firsts = new Map<string, number>()
   let waiting: number[] = []
@@ -145,7 +150,8 @@ async function resolveHashCollisions(db: Reader, ledgerId: string, book: Numeric
   }
   const lines = await book.sorted([hashes])
   const shared = new Uint8Array(book.count + 1)
-  for (const run of groupAdjacentLines(lines, (a, b) => hashes[a] === hashes[b])) for (const line of run) shared[line] = 1
+  for (const run of groupAdjacentLines(lines, (a, b) => hashes[a] === hashes[b]))
+    for (const line of run) shared[line] = 1
   for (const line of lines) {
     if (!shared[line]) hashes[line] = line
     else if (waiting.push(line) === textBatchSize) await settle()

@@ -3,8 +3,8 @@
 import type {Message} from '#lib'
 import {releaseBuffer} from '#lib'
 import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
-import type {LedgerTestOutput, LedgerHit, RowSkipReason, AnalysisParameters} from './analysis.ts'
-import {type NumericColumnValues, type LineSorter, createLineSorter} from './sorter.ts'
+import type {AnalysisParameters, LedgerHit, LedgerTestOutput, RowSkipReason} from './analysis.ts'
+import {createLineSorter, type LineSorter, type NumericColumnValues} from './sorter.ts'
 
 /**
  * The columns that only contract ledgers have. `project` and `subject` are keys that are equal for the same project or
@@ -100,7 +100,15 @@ export function listColumnSourceFields(column: NumericLedgerColumn, shape: Ledge
  * The columns stored as 64-bit floats. 32-bit floats hold integers exactly only up to 16 million, which is too little
  * for money and serial numbers.
  */
-const float64Columns: readonly NumericLedgerColumn[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
+const float64Columns: readonly NumericLedgerColumn[] = [
+  'amount',
+  'serial',
+  'difference',
+  'net',
+  'project',
+  'subject',
+  ...priceFields,
+]
 
 export function allocateNumericLedger(count: number, reads: readonly NumericLedgerColumn[]): NumericLedger {
   // One block with room for every column: what is never written takes no memory, and so large a block goes back to the
@@ -111,7 +119,10 @@ export function allocateNumericLedger(count: number, reads: readonly NumericLedg
     const place = [block, columns.indexOf(column) * columnBytes, reads.includes(column) ? count + 1 : 0] as const
     return (float64Columns.includes(column) ? new Float64Array(...place) : new Float32Array(...place)).fill(Number.NaN)
   }
-  const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<NumericLedgerColumn, NumericColumnValues>
+  const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<
+    NumericLedgerColumn,
+    NumericColumnValues
+  >
   return {...numbers, count, sorted: createLineSorter(count)}
 }
 
@@ -127,7 +138,11 @@ export const absoluteRowAmount = ({amount}: NumericLedger, line: number): number
  * Splits sorted lines into runs in which `together` is true for each adjacent pair, and yields the runs with at least
  * `minLength` lines.
  */
-export function* groupAdjacentLines(lines: Int32Array, together: (before: number, line: number) => boolean, minLength = 2) {
+export function* groupAdjacentLines(
+  lines: Int32Array,
+  together: (before: number, line: number) => boolean,
+  minLength = 2,
+) {
   for (let start = 0, end = 1; end <= lines.length; end++) {
     if (end < lines.length && together(lines[end - 1]!, lines[end]!)) continue
     if (end - start >= minLength) yield lines.subarray(start, end)
@@ -147,7 +162,9 @@ export const groupAdjacentLinesByBuyer = (
 ) => groupAdjacentLines(lines, (a, b) => office[a] === office[b] && together(a, b), minLength)
 
 /** Converts each group of lines to a hit. */
-export const lineGroupsToHits = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({hits: found.map((lines) => ({lines}))})
+export const lineGroupsToHits = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({
+  hits: found.map((lines) => ({lines})),
+})
 
 /** Returns whether the rows have at least two different values in a column, ignoring missing values. */
 export function haveDifferentValues(lines: Int32Array, key: NumericColumnValues): boolean {
@@ -188,7 +205,12 @@ export function countLedgerRowsWhere({count}: NumericLedger, is: (line: number) 
  * Creates a predicate for rows whose key occurs in fewer than `minLength` of the `counted` rows. Keys must be small
  * integers.
  */
-export function createRareKeyPredicate(book: NumericLedger, key: NumericColumnValues, minLength: number, counted: (line: number) => boolean = () => true) {
+export function createRareKeyPredicate(
+  book: NumericLedger,
+  key: NumericColumnValues,
+  minLength: number,
+  counted: (line: number) => boolean = () => true,
+) {
   const counts = new Int32Array(book.count + 1)
   for (let line = 1; line <= book.count; line++) if (key[line]! >= 0 && counted(line)) counts[key[line]!]! += 1
   return (line: number): boolean => counts[key[line]!]! < minLength

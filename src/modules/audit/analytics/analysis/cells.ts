@@ -1,6 +1,6 @@
 // Ledger tests that flag rows with empty or unreadable cells, which other tests cannot evaluate.
 import {type LedgerField, ledgerKinds} from '../ledger/ledger.ts'
-import {type LedgerTest, flagRowsWhere, type LedgerShape} from './book.ts'
+import {flagRowsWhere, type LedgerShape, type LedgerTest} from './book.ts'
 
 /** The fields that every row should have. A balance may be left empty, and so may the party of an account's line. */
 export function listExpectedLedgerFields({kind, fields}: LedgerShape): LedgerField[] {

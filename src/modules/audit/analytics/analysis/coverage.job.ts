@@ -23,7 +23,10 @@ export const backfillAnalysisCoverage: JobRunner = async (deps, {caller, signal}
       own.map((row) => ({...parseAnalysisQuery(row), isEarlier: true})),
     )
     const counted = new Map(
-      own.map((row) => [row.id, JSON.stringify(calculateAnalysisCoverage(book, getLedgerShape(ledger), parseAnalysisQuery(row)))]),
+      own.map((row) => [
+        row.id,
+        JSON.stringify(calculateAnalysisCoverage(book, getLedgerShape(ledger), parseAnalysisQuery(row))),
+      ]),
     )
     await transact(deps, caller, async (tx) => {
       for (const row of await ledgerResultsByIds(tx.db, [...counted.keys()]))

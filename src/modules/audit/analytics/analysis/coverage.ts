@@ -1,11 +1,27 @@
 // Counts the rows that a test examined or a sample could draw from, and why the other rows were skipped.
-import {type AnalysisQuery, type AnalysisCoverage, isSample, type RowSkipReason, type AnalysisParameters} from './analysis.ts'
-import {type NumericLedger, type NumericLedgerColumn, listColumnSourceFields, type LedgerShape, type RowSkipRule} from './book.ts'
+import {
+  type AnalysisCoverage,
+  type AnalysisParameters,
+  type AnalysisQuery,
+  isSample,
+  type RowSkipReason,
+} from './analysis.ts'
+import {
+  type LedgerShape,
+  listColumnSourceFields,
+  type NumericLedger,
+  type NumericLedgerColumn,
+  type RowSkipRule,
+} from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {hasOppositeSign} from './samples.ts'
 
 /** Counts the tested and skipped rows. A skipped row is counted under the first reason that applies. */
-export function calculateAnalysisCoverage(book: NumericLedger, shape: LedgerShape, params: AnalysisQuery): AnalysisCoverage {
+export function calculateAnalysisCoverage(
+  book: NumericLedger,
+  shape: LedgerShape,
+  params: AnalysisQuery,
+): AnalysisCoverage {
   const skips = listSkipRules(book, shape, params)
   const counts = new Map(skips.map(({reason}) => [reason, 0]))
   let tested = 0

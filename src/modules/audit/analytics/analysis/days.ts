@@ -1,7 +1,15 @@
 // Ledger tests that examine the dates of rows.
 import {dayFromParts, dayNumber, weekdayOfNumber} from '#thai'
 import {contractStatusCodes} from '../ledger/procurement.ts'
-import {type NumericLedger, countLedgerRowsWhere, type LedgerTest, buildLedgerBreakdown, buildSkippedRowsRemark, flagRowsWhere, transactionLedgerKinds} from './book.ts'
+import {
+  buildLedgerBreakdown,
+  buildSkippedRowsRemark,
+  countLedgerRowsWhere,
+  flagRowsWhere,
+  type LedgerTest,
+  type NumericLedger,
+  transactionLedgerKinds,
+} from './book.ts'
 
 export const outsidePeriodTest: LedgerTest = {
   kinds: transactionLedgerKinds,
@@ -30,7 +38,10 @@ export const weekendDatesTest: LedgerTest = {
 }
 
 function isOutsideYears({day}: NumericLedger, years: readonly number[]) {
-  const spans = years.map((year) => ({first: dayNumber(dayFromParts(year, 1, 1)), last: dayNumber(dayFromParts(year, 12, 31))}))
+  const spans = years.map((year) => ({
+    first: dayNumber(dayFromParts(year, 1, 1)),
+    last: dayNumber(dayFromParts(year, 12, 31)),
+  }))
   return (line: number) =>
     !Number.isNaN(day[line]) && spans.every(({first, last}) => day[line]! < first || day[line]! > last)
 }
@@ -80,7 +91,8 @@ export const ageingTest: LedgerTest = {
   defaults: ({asOf}) => ({asOf, days: 30}),
   find(book, {asOf, days}) {
     const last = dayNumber(asOf)
-    const isOver = (line: number) => book.status[line] === contractStatusCodes.ended || book.status[line] === contractStatusCodes.cancelled
+    const isOver = (line: number) =>
+      book.status[line] === contractStatusCodes.ended || book.status[line] === contractStatusCodes.cancelled
     const ageOf = (line: number) => (book.amount[line]! > 0 && !isOver(line) ? last - book.since[line]! : Number.NaN)
     const partOf = (age: number) => (Number.isNaN(age) ? -1 : ageingBandLimits.findLastIndex((most) => age > most) + 1)
     return {

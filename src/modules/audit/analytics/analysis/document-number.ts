@@ -52,7 +52,8 @@ function findSerialIndex(numbers: readonly (readonly string[])[]): number {
 
 type Tokens = readonly string[]
 
-const isTrueForMajority = <T>(all: readonly T[], is: (each: T) => boolean): boolean => all.filter(is).length * 2 > all.length
+const isTrueForMajority = <T>(all: readonly T[], is: (each: T) => boolean): boolean =>
+  all.filter(is).length * 2 > all.length
 
 /** A document's line numbers start at 0, 1 or 10, which distinguishes them from years. */
 const highestFirstLine = 10

@@ -8,7 +8,13 @@ import {hitExplanations, lastExplanationRevision, listExplanationBatch} from './
 import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 
-async function recordExplanationEvent(tx: Tx, ledger: LedgerTable, verb: string, hits: readonly ExplainedHit[], reason: string) {
+async function recordExplanationEvent(
+  tx: Tx,
+  ledger: LedgerTable,
+  verb: string,
+  hits: readonly ExplainedHit[],
+  reason: string,
+) {
   const analysis = (await describeExplainedHits(tx.db, ledger, hits, {lang: 'th', t: translator('th')})).map(
     ({label}) => label,
   )
@@ -25,11 +31,12 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
     !isSample(kind) && ids.some((each) => each.startsWith(id)) ? id : [],
   )
   const wanted = new Set(ids)
-  const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap((result) =>
-    unexplainedHitLines(result)
-      .filter((lines) => wanted.has(hitId(result, {lines})))
-      .map((lines) => ({kind: result.kind, hitLines: JSON.stringify(lines)}))
-      .toArray(),
+  const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap(
+    (result) =>
+      unexplainedHitLines(result)
+        .filter((lines) => wanted.has(hitId(result, {lines})))
+        .map((lines) => ({kind: result.kind, hitLines: JSON.stringify(lines)}))
+        .toArray(),
   )
   if (hits.length < wanted.size) throw conflict('hit.problem.notOpen')
   const common = {

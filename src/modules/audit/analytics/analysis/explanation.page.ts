@@ -3,8 +3,15 @@ import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import type {LedgerHit, ResultKind} from './analysis.ts'
-import {explanationText, type Locale, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, listHitColumns} from './hits.page.ts'
-import {hitKey, formatAnalysisName} from './result.ts'
+import {
+  explanationText,
+  type LedgerWithResult,
+  type Locale,
+  listHitColumns,
+  loadLedgerRowsByLine,
+  numberedHits,
+} from './hits.page.ts'
+import {formatAnalysisName, hitKey} from './result.ts'
 import type {HitExplanationTable} from './tables.ts'
 
 export type ExplainedHit = Pick<HitExplanationTable, 'kind' | 'hitLines'>

@@ -14,7 +14,12 @@ export const hitExplanations = withEvents('hitExplanation', {
 const ofLedger = (db: Reader, ledgerId: string) => db.selectFrom('hitExplanation').where('ledgerId', '=', ledgerId)
 
 /** Lists a test's explanations that were valid at revision `at` (by default now), newest first. */
-export async function listHitExplanations(db: Reader, ledgerId: string, kind: ResultKind, at = Number.POSITIVE_INFINITY) {
+export async function listHitExplanations(
+  db: Reader,
+  ledgerId: string,
+  kind: ResultKind,
+  at = Number.POSITIVE_INFINITY,
+) {
   const all = await ofLedger(db, ledgerId)
     .selectAll()
     .where('kind', '=', kind)

@@ -6,7 +6,7 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {listHitExplanations} from './explanation.store.ts'
 import {type ListedResult, ledgerResultsByIds} from './result.store.ts'
 import {hitKey, linesOfHits, type ReviewedResult} from './result.ts'
-import {loadRowAmounts} from './row-sizes.ts'
+import {loadRowAmounts} from './row-amounts.ts'
 import type {HitExplanationTable} from './tables.ts'
 
 /**
@@ -68,8 +68,11 @@ export async function applyHitExplanations<Result extends ListedResult>(
 }
 
 /** Adds explanations to several results sequentially, so that only one result's lines are in memory at a time. */
-export const applyExplanationsToResults = <Result extends ListedResult>(db: Reader, ledger: LedgerTable, results: readonly Result[]) =>
-  Array.fromAsync(results, (result) => applyHitExplanations(db, ledger, result))
+export const applyExplanationsToResults = <Result extends ListedResult>(
+  db: Reader,
+  ledger: LedgerTable,
+  results: readonly Result[],
+) => Array.fromAsync(results, (result) => applyHitExplanations(db, ledger, result))
 
 /** The lines of the hits that are not explained. */
 export function unexplainedHitLines(result: ReviewedResult): IteratorObject<number[]> {

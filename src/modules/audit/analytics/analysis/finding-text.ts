@@ -2,20 +2,27 @@
 // auditor can edit it.
 import {type Reader, translator} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
-import {ledgerDisplayColumns, formatBahtWithSatang} from '../ledger/ledger.page.ts'
+import {formatBahtWithSatang, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type ResultKind, testGroups} from './analysis.ts'
 import {amountAtIssue, atIssueMeasures} from './at-issue.ts'
-import {takeFirstHits, type NumberedHit, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, listHitColumns} from './hits.page.ts'
 import {
-  parseAnalysisQuery,
-  formatHitCounts,
+  type LedgerWithResult,
+  listHitColumns,
+  loadLedgerRowsByLine,
+  type NumberedHit,
+  numberedHits,
+  takeFirstHits,
+} from './hits.page.ts'
+import {
+  describeAnalysis,
   describeResultCoverage,
   formatAnalysisName,
+  formatHitCounts,
   formatHitNote,
-  type ReviewedResult,
-  describeAnalysis,
+  parseAnalysisQuery,
   parseResultSummary,
+  type ReviewedResult,
   withoutTotalAmount,
 } from './result.ts'
 
@@ -27,7 +34,8 @@ const maxLength = 6000
 
 const inBaht = (label: string) => t('analysis.finding.inBaht', {label})
 
-export const toTabSeparatedText = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
+export const toTabSeparatedText = (rows: readonly string[][]): string =>
+  rows.map((cells) => cells.join('\t')).join('\n')
 
 /**
  * Chooses the columns of a finding's table so that it fits A4: the row's identifier, its other values combined in one
@@ -35,7 +43,8 @@ export const toTabSeparatedText = (rows: readonly string[][]): string => rows.ma
  */
 export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
   const [place, ...columns] = listHitColumns(ledger, kinds, {lang: 'th', t})
-  const project = ledger.kind === 'contracts' && ledgerDisplayColumns(ledger, 'th', t).find(({field}) => field === 'reference')
+  const project =
+    ledger.kind === 'contracts' && ledgerDisplayColumns(ledger, 'th', t).find(({field}) => field === 'reference')
   const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
   const money = columns.filter(({isNumber}) => isNumber).slice(-1)
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
@@ -77,7 +86,12 @@ function openAtIssue(result: ReviewedResult): number | null {
  * Drafts a finding's title and condition. `hits` is either one unexplained hit or, with `isAll`, all stored unexplained
  * hits.
  */
-export async function draftLedgerFindingTexts(db: Reader, read: LedgerWithResult, hits: readonly NumberedHit[], isAll: boolean) {
+export async function draftLedgerFindingTexts(
+  db: Reader,
+  read: LedgerWithResult,
+  hits: readonly NumberedHit[],
+  isAll: boolean,
+) {
   const {ledger, result} = read
   const {kind, review} = result
   const what = atIssueMeasures[kind] && t(`analysis.atIssue.${atIssueMeasures[kind]}`)
@@ -90,7 +104,9 @@ export async function draftLedgerFindingTexts(db: Reader, read: LedgerWithResult
     [...head, what ? inBaht(what) : ''],
     ...listed.flatMap(({rows}) => rows),
     ...(rest > 0 ? [[...sumRow(t('analysis.finding.more', {rest})), restAtIssue]] : []),
-    ...(what && total !== null && count > 1 ? [[...sumRow(t('analysis.finding.total')), formatBahtWithSatang(total)]] : []),
+    ...(what && total !== null && count > 1
+      ? [[...sumRow(t('analysis.finding.total')), formatBahtWithSatang(total)]]
+      : []),
   ]
   const opening = [
     t('analysis.finding.opening', {
@@ -113,7 +129,11 @@ export async function draftLedgerFindingTexts(db: Reader, read: LedgerWithResult
  * Builds the table of the most significant hits, as many as fit. A project above its reference price or budget takes a
  * single row of figures.
  */
-async function buildHitTable(db: Reader, {ledger, result: {kind, amount}}: LedgerWithResult, hits: readonly NumberedHit[]) {
+async function buildHitTable(
+  db: Reader,
+  {ledger, result: {kind, amount}}: LedgerWithResult,
+  hits: readonly NumberedHit[],
+) {
   const columns = ledgerFindingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
   const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'
   const prices = ceiling && [ceiling, 'projectPrice'].map((field) => inBaht(t(`ledger.column.${field}`)))
@@ -132,17 +152,20 @@ async function buildHitTable(db: Reader, {ledger, result: {kind, amount}}: Ledge
     const {lines, count, note} = hit
     const rows = lines.map((line, at) => [at === 0 ? number : '', ...columns.cellsOf(byLine.get(line)!)])
     const price = Number(note?.price ?? hit.amount)
-    if (ceiling) return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(formatBahtWithSatang)]]
+    if (ceiling)
+      return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(formatBahtWithSatang)]]
     if (count > lines.length) rows.push(sumRow(t('analysis.hit.more', {rows: count - lines.length})))
     const label = note?.price ? t('ledger.column.projectPrice') : t('analysis.finding.sum', {rows: count})
-    if (amount !== null && (count > 1 || price !== hit.amount)) rows.push(sumRow(`${label} ${formatBahtWithSatang(price)}`))
+    if (amount !== null && (count > 1 || price !== hit.amount))
+      rows.push(sumRow(`${label} ${formatBahtWithSatang(price)}`))
     if (note && (note.likeness || !atIssueMeasures[kind])) rows.at(-1)![2] += ` (${formatHitNote(kind, hit, t)})`
     return rows
   }
   let length = 0
   const listed = first.flatMap((hit, place) => {
     const rows = rowsOf(hit, String(place + 1))
-    for (const row of rows) row.push(row === rows.at(-1) && atIssueMeasures[kind] ? formatBahtWithSatang(amountAtIssue(kind, hit)) : '')
+    for (const row of rows)
+      row.push(row === rows.at(-1) && atIssueMeasures[kind] ? formatBahtWithSatang(amountAtIssue(kind, hit)) : '')
     length += toTabSeparatedText(rows).length
     return place === 0 || length <= maxLength ? {...hit, rows} : []
   })

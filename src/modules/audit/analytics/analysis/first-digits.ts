@@ -1,7 +1,13 @@
 // Compares the first digits of amounts with Benford's law.
 import type {Message} from '#lib'
-import type {LedgerHit, BreakdownRow} from './analysis.ts'
-import {type NumericLedger, countLedgerRowsWhere, type LedgerTest, buildLedgerBreakdown, transactionLedgerKinds} from './book.ts'
+import type {BreakdownRow, LedgerHit} from './analysis.ts'
+import {
+  buildLedgerBreakdown,
+  countLedgerRowsWhere,
+  type LedgerTest,
+  type NumericLedger,
+  transactionLedgerKinds,
+} from './book.ts'
 
 /** The minimum number of amounts for the Benford test. With fewer, chance alone makes a ledger look irregular. */
 const minRowsForDigits = 1000

@@ -4,17 +4,24 @@ import type {Reader, Translate} from '#core'
 import {documentCell, numericCell} from '#services/approvals'
 import {formatBaht, formatInstant, formatWithCommas, type Lang} from '#thai'
 import {fact} from '#web'
-import {type LedgerDisplayColumn, ledgerDisplayColumns, describeLedgerWithdrawal} from '../ledger/ledger.page.ts'
+import {describeLedgerWithdrawal, type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import {isLedgerReconciled, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {isSample, type BreakdownRow, type ResultKind, type StoredHit} from './analysis.ts'
+import {type BreakdownRow, isSample, type ResultKind, type StoredHit} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {amountField} from './book.ts'
 import {ageingBandLimits} from './days.ts'
 import {benfordExpectedShare, calculateDigitShares} from './first-digits.ts'
 import {listTestDisplayFields} from './ledger-tests.ts'
-import {parseAnalysisQuery, hitKey, parseStoredHits, formatHitNote, type ReviewedResult, parseResultSummary} from './result.ts'
+import {
+  formatHitNote,
+  hitKey,
+  parseAnalysisQuery,
+  parseResultSummary,
+  parseStoredHits,
+  type ReviewedResult,
+} from './result.ts'
 import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
 export type LedgerWithResult = {ledger: LedgerTable; result: ReviewedResult}
@@ -49,7 +56,8 @@ const rowBatchSize = 500
 export async function loadLedgerRowsByLine(db: Reader, ledgerId: string, lines: readonly number[]) {
   const rows = new Map<number, LedgerRowTable>()
   for (let from = 0; from < lines.length; from += rowBatchSize)
-    for (const row of await selectLedgerRows(db, ledgerId, lines.slice(from, from + rowBatchSize))) rows.set(row.line, row)
+    for (const row of await selectLedgerRows(db, ledgerId, lines.slice(from, from + rowBatchSize)))
+      rows.set(row.line, row)
   return rows
 }
 
@@ -69,7 +77,11 @@ function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonl
 }
 
 /** Returns the table columns for the hits of these tests. The first column is the row's position in the file. */
-export function listHitColumns(ledger: LedgerTable, kinds: readonly ResultKind[], {lang, t}: Locale): LedgerDisplayColumn[] {
+export function listHitColumns(
+  ledger: LedgerTable,
+  kinds: readonly ResultKind[],
+  {lang, t}: Locale,
+): LedgerDisplayColumn[] {
   const shown = fieldsShown(ledger, kinds)
   return ledgerDisplayColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
 }
@@ -146,7 +158,10 @@ export function buildBreakdownTable(result: LedgerResultTable, t: Translate) {
     ...['rows', ...more].map((name) => numericCell(t(`analysis.part.${name}`))),
   ]
   const rows = (labelOf: (at: number) => string, more: (part: BreakdownRow, at: number) => string[]) =>
-    parts.map((part, at) => [documentCell(labelOf(at)), ...[formatWithCommas(part.count), ...more(part, at)].map(numericCell)])
+    parts.map((part, at) => [
+      documentCell(labelOf(at)),
+      ...[formatWithCommas(part.count), ...more(part, at)].map(numericCell),
+    ])
   if (result.kind === 'firstDigits') {
     const shares = calculateDigitShares(parts)
     const compared = (_: BreakdownRow, at: number) => [shares[at] ?? 0, benfordExpectedShare(at + 1)].map(percent)

@@ -7,12 +7,20 @@ import {formatInstant} from '#thai'
 import {type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
-import {type LedgerHit, isSample} from './analysis.ts'
+import {isSample, type LedgerHit} from './analysis.ts'
 import {applyHitExplanations} from './explanation.ts'
-import {type Locale, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, resultSourceFacts} from './hits.page.ts'
-import {loadColumnsForAnalyses, summariseHits, runAnalysisQuery, areAllHitsStored} from './outcome.ts'
+import {type LedgerWithResult, type Locale, loadLedgerRowsByLine, numberedHits, resultSourceFacts} from './hits.page.ts'
+import {areAllHitsStored, loadColumnsForAnalyses, runAnalysisQuery, summariseHits} from './outcome.ts'
 import {ledgerResultsByIds} from './result.store.ts'
-import {parseAnalysisQuery, formatHitCounts, describeResultCoverage, hitKey, formatAnalysisName, formatHitNote, describeAnalysis} from './result.ts'
+import {
+  describeAnalysis,
+  describeResultCoverage,
+  formatAnalysisName,
+  formatHitCounts,
+  formatHitNote,
+  hitKey,
+  parseAnalysisQuery,
+} from './result.ts'
 
 /** Loads the sheet of a result's hits for the background export job. */
 export const loadHitsSheet: SheetLoader = async ({db}, {ability}, {query, lang}) => {
@@ -50,7 +58,14 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
       const found = await loadLedgerRowsByLine(db, ledger.id, lines)
       for (const {number, line, hit} of some) {
         const cells = columns.map((column) => toLedgerSheetCell(column, found.get(line) as LedgerRowTable))
-        yield [number, ...cells, formatHitNote(result.kind, hit, t), ...reviewCells(hit), ...blank.map(() => null), text]
+        yield [
+          number,
+          ...cells,
+          formatHitNote(result.kind, hit, t),
+          ...reviewCells(hit),
+          ...blank.map(() => null),
+          text,
+        ]
         text = null
       }
       await yieldToEventLoop()

@@ -2,20 +2,56 @@
 import type {LedgerField} from '../ledger/ledger.ts'
 import {nonPositiveAmountTest, oneTimePayeeTest, roundSumsTest, underLimitTest, unusualAmountTest} from './amounts.ts'
 import {type TestKind, testGroups, testKinds} from './analysis.ts'
-import {abnormalBalancesTest, unbalancedVouchersTest, balanceFootingTest} from './balances.ts'
-import {listColumnSourceFields, type LedgerTest, type LedgerShape} from './book.ts'
+import {abnormalBalancesTest, balanceFootingTest, unbalancedVouchersTest} from './balances.ts'
+import {type LedgerShape, type LedgerTest, listColumnSourceFields} from './book.ts'
 import {emptyCellsTest, unreadableCellsTest} from './cells.ts'
-import {ageingTest, holidayDatesTest, outsidePeriodTest, latePaymentTest, weekendDatesTest} from './days.ts'
-import {duplicatePaymentsTest, similarAmountsTest, nearDuplicatePaymentsTest, differentPayeeTest, sameReferenceTest} from './doubles.ts'
+import {ageingTest, holidayDatesTest, latePaymentTest, outsidePeriodTest, weekendDatesTest} from './days.ts'
+import {
+  differentPayeeTest,
+  duplicatePaymentsTest,
+  nearDuplicatePaymentsTest,
+  sameReferenceTest,
+  similarAmountsTest,
+} from './duplicate-payments.ts'
 import {benfordTest} from './first-digits.ts'
 import {numberGapsTest, outOfOrderTest, repeatedNumbersTest, reusedNumbersTest} from './numbers.ts'
-import {aboveBudgetTest, aboveReferencePriceTest, directPurchaseLimitTest, sellerShareTest, splitBySubjectTest, splitByPayeeTest} from './procurement.ts'
+import {
+  aboveBudgetTest,
+  aboveReferencePriceTest,
+  directPurchaseLimitTest,
+  sellerShareTest,
+  splitByPayeeTest,
+  splitBySubjectTest,
+} from './procurement.ts'
 
 export const ledgerTests: Record<TestKind, LedgerTest> = {
-  ...{aboveReference: aboveReferencePriceTest, aboveBudget: aboveBudgetTest, methodLimit: directPurchaseLimitTest, splitSubject: splitBySubjectTest, sellerShare: sellerShareTest},
-  ...{doubles: duplicatePaymentsTest, nearDoubles: nearDuplicatePaymentsTest, nearAmounts: similarAmountsTest, sameReference: sameReferenceTest, otherParty: differentPayeeTest},
-  ...{gaps: numberGapsTest, repeatedNumbers: repeatedNumbersTest, reusedNumbers: reusedNumbersTest, outOfOrder: outOfOrderTest},
-  ...{outsidePeriod: outsidePeriodTest, weekends: weekendDatesTest, holidays: holidayDatesTest, paidLate: latePaymentTest, ageing: ageingTest},
+  ...{
+    aboveReference: aboveReferencePriceTest,
+    aboveBudget: aboveBudgetTest,
+    methodLimit: directPurchaseLimitTest,
+    splitSubject: splitBySubjectTest,
+    sellerShare: sellerShareTest,
+  },
+  ...{
+    doubles: duplicatePaymentsTest,
+    nearDoubles: nearDuplicatePaymentsTest,
+    nearAmounts: similarAmountsTest,
+    sameReference: sameReferenceTest,
+    otherParty: differentPayeeTest,
+  },
+  ...{
+    gaps: numberGapsTest,
+    repeatedNumbers: repeatedNumbersTest,
+    reusedNumbers: reusedNumbersTest,
+    outOfOrder: outOfOrderTest,
+  },
+  ...{
+    outsidePeriod: outsidePeriodTest,
+    weekends: weekendDatesTest,
+    holidays: holidayDatesTest,
+    paidLate: latePaymentTest,
+    ageing: ageingTest,
+  },
   notPositive: nonPositiveAmountTest,
   oneTime: oneTimePayeeTest,
   roundSums: roundSumsTest,

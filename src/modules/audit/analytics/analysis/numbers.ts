@@ -1,15 +1,15 @@
 // Ledger tests that examine document numbers.
 import type {LedgerHit} from './analysis.ts'
 import {
-  haveSameValue,
-  type NumericLedger,
-  haveDifferentValues,
-  lineGroupsToHits,
-  createRareKeyPredicate,
-  type LedgerTest,
   buildSkippedRowsRemark,
-  haveDuplicateValue,
+  createRareKeyPredicate,
   groupAdjacentLinesByBuyer,
+  haveDifferentValues,
+  haveDuplicateValue,
+  haveSameValue,
+  type LedgerTest,
+  lineGroupsToHits,
+  type NumericLedger,
   transactionLedgerKinds,
 } from './book.ts'
 
@@ -20,7 +20,11 @@ async function groupRepeatedNumbers(book: NumericLedger) {
 }
 
 /** Yields a hit for each pair of consecutive rows in a number series for which `by` returns more than zero. */
-function* flagConsecutivePairs({series}: NumericLedger, lines: Int32Array, by: (before: number, line: number) => number): Generator<LedgerHit> {
+function* flagConsecutivePairs(
+  {series}: NumericLedger,
+  lines: Int32Array,
+  by: (before: number, line: number) => number,
+): Generator<LedgerHit> {
   for (let place = 1; place < lines.length; place++) {
     const before = lines[place - 1]!
     const line = lines[place]!
@@ -82,7 +86,8 @@ export const reusedNumbersTest: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'day'],
   consults: ['office'],
-  find: async (book) => lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
+  find: async (book) =>
+    lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
 }
 
 export const outOfOrderTest: LedgerTest = {
@@ -91,7 +96,10 @@ export const outOfOrderTest: LedgerTest = {
   consults: ['office'],
   defaults: () => ({days: 7}),
   skips: (book) => [
-    {reason: 'aloneInSeries', applies: createRareKeyPredicate(book, book.series, 2, (line) => !Number.isNaN(book.day[line]))},
+    {
+      reason: 'aloneInSeries',
+      applies: createRareKeyPredicate(book, book.series, 2, (line) => !Number.isNaN(book.day[line])),
+    },
   ],
   unsummed: true,
   async find(book, {days}) {

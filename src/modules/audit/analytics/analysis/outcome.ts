@@ -4,19 +4,25 @@
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
-  type AnalysisQuery,
   type AnalysisCoverage,
-  type LedgerTestOutput,
+  type AnalysisParameters,
+  type AnalysisQuery,
+  type AnalysisSummary,
   isSample,
+  type LedgerTestOutput,
   type ResultKind,
   type StoredHit,
-  type AnalysisSummary,
-  type AnalysisParameters,
   testGroups,
 } from './analysis.ts'
 import {amountAtIssue, atIssueMeasures} from './at-issue.ts'
-import {loadNumericLedger, getLedgerShape} from './book.store.ts'
-import {amountField, type NumericLedger, type NumericLedgerColumn, releaseNumericLedger, absoluteRowAmount} from './book.ts'
+import {getLedgerShape, loadNumericLedger} from './book.store.ts'
+import {
+  absoluteRowAmount,
+  amountField,
+  type NumericLedger,
+  type NumericLedgerColumn,
+  releaseNumericLedger,
+} from './book.ts'
 import {calculateAnalysisCoverage} from './coverage.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {createHitPacker} from './packed-hits.ts'
@@ -51,8 +57,13 @@ export function loadColumnsForAnalyses(
   return loadNumericLedger(db, ledger, [...new Set([...amount, ...reads])], onProgress, !isEarlier)
 }
 
-export const runAnalysisQuery = async (book: NumericLedger, {kind, parameters}: AnalysisQuery): Promise<LedgerTestOutput> =>
-  isSample(kind) ? drawLedgerSample(book, kind, parameters as AnalysisParameters) : ledgerTests[kind].find(book, parameters as AnalysisParameters)
+export const runAnalysisQuery = async (
+  book: NumericLedger,
+  {kind, parameters}: AnalysisQuery,
+): Promise<LedgerTestOutput> =>
+  isSample(kind)
+    ? drawLedgerSample(book, kind, parameters as AnalysisParameters)
+    : ledgerTests[kind].find(book, parameters as AnalysisParameters)
 
 /** The approximate fraction of the run time spent loading the ledger, for progress reporting. */
 const loadingTimeShare = 0.7
@@ -77,7 +88,10 @@ export async function runLedgerAnalyses(
     done += loadingTimeShare * group.length
     for (const each of group) {
       const found = await summariseHits(book, each.kind, await runAnalysisQuery(book, each))
-      outcomes[queries.indexOf(each)] = {...found, coverage: calculateAnalysisCoverage(book, getLedgerShape(ledger), each)}
+      outcomes[queries.indexOf(each)] = {
+        ...found,
+        coverage: calculateAnalysisCoverage(book, getLedgerShape(ledger), each),
+      }
       done += 1 - loadingTimeShare
       onProgress(Math.min(1, done / queries.length))
       await yieldToEventLoop()
@@ -128,7 +142,13 @@ export async function summariseHits(
   }
   const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
   const stored = isSample(kind) ? topHits : selectTopHits(topHits)
-  return {...all, amount, summary, hits: stored, packedHits: areAllHitsStored(all, stored) ? null : await packer.packed()}
+  return {
+    ...all,
+    amount,
+    summary,
+    hits: stored,
+    packedHits: areAllHitsStored(all, stored) ? null : await packer.packed(),
+  }
 }
 
 type Weight = Pick<StoredHit, 'grade' | 'amount'>

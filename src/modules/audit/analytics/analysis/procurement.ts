@@ -1,8 +1,18 @@
 // Ledger tests of procurement. All of them ignore cancelled contracts.
-import {procurementMethods, contractStatusCodes} from '../ledger/procurement.ts'
-import type {LedgerHit, AnalysisParameters} from './analysis.ts'
-import {haveSameValue, type NumericLedger, countLedgerRowsWhere, createRareKeyPredicate, type LedgerTest, purchaseLedgerKinds, buildSkippedRowsRemark, groupAdjacentLines, groupAdjacentLinesByBuyer} from './book.ts'
-import {skipNonPositiveAmounts} from './doubles.ts'
+import {contractStatusCodes, procurementMethods} from '../ledger/procurement.ts'
+import type {AnalysisParameters, LedgerHit} from './analysis.ts'
+import {
+  buildSkippedRowsRemark,
+  countLedgerRowsWhere,
+  createRareKeyPredicate,
+  groupAdjacentLines,
+  groupAdjacentLinesByBuyer,
+  haveSameValue,
+  type LedgerTest,
+  type NumericLedger,
+  purchaseLedgerKinds,
+} from './book.ts'
+import {skipNonPositiveAmounts} from './duplicate-payments.ts'
 
 const isBought = ({amount, status}: NumericLedger, line: number): boolean =>
   amount[line]! > 0 && status[line] !== contractStatusCodes.cancelled
@@ -13,7 +23,8 @@ const buildCancelledRemark = (book: NumericLedger) =>
     countLedgerRowsWhere(book, (line) => book.status[line] === contractStatusCodes.cancelled),
   )
 
-const sumOf = ({amount}: NumericLedger, lines: Int32Array): number => lines.reduce((sum, line) => sum + amount[line]!, 0)
+const sumOf = ({amount}: NumericLedger, lines: Int32Array): number =>
+  lines.reduce((sum, line) => sum + amount[line]!, 0)
 
 /**
  * Returns a project's total price: the larger of its stated price and the sum of its rows, because the file may list
@@ -34,11 +45,20 @@ const createCeilingTest = (column: 'referencePrice' | 'budget'): LedgerTest => (
   async find(book) {
     const {office, project, amount, [column]: ceiling} = book
     const sorted = await book.sorted([office, project, ceiling], (line) => isBought(book, line))
-    const projects = groupAdjacentLinesByBuyer(book, sorted, (a, b) => project[a] === project[b] && ceiling[a] === ceiling[b], 1)
+    const projects = groupAdjacentLinesByBuyer(
+      book,
+      sorted,
+      (a, b) => project[a] === project[b] && ceiling[a] === ceiling[b],
+      1,
+    )
     const hits = projects.flatMap((lines) => {
       const most = ceiling[lines[0]!]!
       // If every contract costs exactly the ceiling, the ceiling applies per contract and not to the whole project.
-      const price = getProjectPrice(book, lines, lines.every((line) => amount[line] === most) ? most : sumOf(book, lines))
+      const price = getProjectPrice(
+        book,
+        lines,
+        lines.every((line) => amount[line] === most) ? most : sumOf(book, lines),
+      )
       return price > most ? [{lines, note: {price, over: price - most}}] : []
     })
     return {hits, said: buildCancelledRemark(book)}
@@ -74,7 +94,12 @@ const hasDays = ({day}: NumericLedger): boolean => day.some((each) => !Number.is
  * Finds purchases that may have been split to stay under the limit. Competitive purchases and contracts of a single
  * project are ignored, because their small size avoided no procedure.
  */
-async function findSplitPurchases(book: NumericLedger, key: 'party' | 'subject', terms: AnalysisParameters, isDated = true) {
+async function findSplitPurchases(
+  book: NumericLedger,
+  key: 'party' | 'subject',
+  terms: AnalysisParameters,
+  isDated = true,
+) {
   const {office, day, amount, method, project, [key]: same} = book
   const isPiece = (line: number) =>
     amount[line]! >= terms.least &&
@@ -107,7 +132,10 @@ export const splitByPayeeTest: LedgerTest = {
   reads: ['party', 'day', 'amount'],
   consults: splitTestColumns,
   defaults: ({limit}) => ({limit, least: Math.ceil(limit / 10), days: 7}),
-  find: async (book, terms) => ({hits: await findSplitPurchases(book, 'party', terms), said: buildCancelledRemark(book)}),
+  find: async (book, terms) => ({
+    hits: await findSplitPurchases(book, 'party', terms),
+    said: buildCancelledRemark(book),
+  }),
 }
 
 /** Flags possible split purchases of the same subject. A ledger without dates is treated as a single period. */
@@ -135,11 +163,19 @@ export const sellerShareTest: LedgerTest = {
   defaults: () => ({share: 30, least: 100_000_00}),
   skips(book) {
     const office = book.office.length > 0 ? book.office : new Float32Array(book.count + 1)
-    return [...skipNonPositiveAmounts(book), {reason: 'fewOfOffice', applies: createRareKeyPredicate(book, office, minPurchasesForShare, isSale(book))}]
+    return [
+      ...skipNonPositiveAmounts(book),
+      {reason: 'fewOfOffice', applies: createRareKeyPredicate(book, office, minPurchasesForShare, isSale(book))},
+    ]
   },
   async find(book, {share, least}) {
     const {office, party} = book
-    const buyers = groupAdjacentLinesByBuyer(book, await book.sorted([office, party], isSale(book)), () => true, minPurchasesForShare)
+    const buyers = groupAdjacentLinesByBuyer(
+      book,
+      await book.sorted([office, party], isSale(book)),
+      () => true,
+      minPurchasesForShare,
+    )
     const hits = buyers.flatMap(function* (all): Generator<LedgerHit, undefined> {
       const total = sumOf(book, all)
       for (const lines of groupAdjacentLines(all, (a, b) => party[a] === party[b])) {

@@ -3,12 +3,18 @@ import {conflict} from '#lib'
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {lockTestableEngagement} from './analysis.actions.ts'
+import {draftFindingFromResults} from './attached-results.actions.ts'
 import {describeLedgerHits} from './explanation.page.ts'
 import {ledgerFindingColumns, toTabSeparatedText} from './finding-text.ts'
-import {draftFindingFromResults} from './in-paper.actions.ts'
 import {rankLedgerRows} from './ranking.ts'
 import {findingsOfLedger} from './result.store.ts'
-import {parseAnalysisQuery, describeResultCoverage, formatAnalysisName, formatHitNote, describeAnalysis} from './result.ts'
+import {
+  describeAnalysis,
+  describeResultCoverage,
+  formatAnalysisName,
+  formatHitNote,
+  parseAnalysisQuery,
+} from './result.ts'
 
 const t = translator('th')
 const locale = {lang: 'th', t} as const

@@ -3,18 +3,18 @@ import type {Reader, Translate} from '#core'
 import {newId} from '#lib'
 import {buildPager, withQuery} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
-import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {describeLedgerWithdrawal} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {explanationPath, rankingPath, resultPath, testsPath} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
-import {buildHitRowCells, buildHitTableHead, type Locale, loadLedgerRowsByLine, listHitColumns} from './hits.page.ts'
+import {buildHitRowCells, buildHitTableHead, type Locale, listHitColumns, loadLedgerRowsByLine} from './hits.page.ts'
 import {listAvailableLedgerTests} from './ledger-tests.ts'
 import {maxStoredRows} from './outcome.ts'
 import {isRankedTest, type LedgerRowRanking, rankLedgerRows} from './ranking.ts'
 import type {LedgerContext} from './read-ledger.ts'
 import {findingsOfLedger} from './result.store.ts'
-import {describeResultCoverage, linesOfHits, formatAnalysisName, formatHitNote} from './result.ts'
+import {describeResultCoverage, formatAnalysisName, formatHitNote, linesOfHits} from './result.ts'
 import {buildAnalysisPageHead} from './tests.page.ts'
 
 const rowsOnPage = 50
@@ -27,8 +27,9 @@ export function describeRankingBasis(ledger: LedgerTable, {results}: LedgerRowRa
   const earlier = results.filter((result) => !linesOfHits(result))
   const counts = {
     tests: results.length - earlier.length,
-    notRun: listAvailableLedgerTests(getLedgerShape(ledger)).filter((kind) => isRankedTest({kind}) && !results.some((it) => it.kind === kind))
-      .length,
+    notRun: listAvailableLedgerTests(getLedgerShape(ledger)).filter(
+      (kind) => isRankedTest({kind}) && !results.some((it) => it.kind === kind),
+    ).length,
     partial: results.filter((result) => describeResultCoverage(ledger, result, t).tested !== ledger.rowCount).length,
     explained: results.reduce((sum, {review}) => sum + (review?.explained.size ?? 0), 0),
     earlier: earlier.length,

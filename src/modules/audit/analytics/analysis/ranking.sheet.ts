@@ -9,7 +9,7 @@ import {type Locale, loadLedgerRowsByLine} from './hits.page.ts'
 import {toLedgerSheetCell} from './hits.sheet.ts'
 import {describeRankingBasis} from './ranking.page.ts'
 import {rankLedgerRows} from './ranking.ts'
-import {parseAnalysisQuery, formatAnalysisName, describeAnalysis} from './result.ts'
+import {describeAnalysis, formatAnalysisName, parseAnalysisQuery} from './result.ts'
 
 const rowBatchSize = 500
 

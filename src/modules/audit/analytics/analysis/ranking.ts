@@ -5,7 +5,7 @@ import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
 import {type NumberedHit, numberedHits} from './hits.page.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 import {latestTestResults, type ReviewedResult} from './result.ts'
-import {loadRowAmounts} from './row-sizes.ts'
+import {loadRowAmounts} from './row-amounts.ts'
 
 /**
  * Returns whether a test counts in the ranking. The number gaps test does not, because it flags only the rows on either

@@ -28,7 +28,8 @@ export async function loadLedgerContext(ctx: Ctx, deps: Deps) {
   if (ledger?.engagementId !== engagement.id) throw notFound()
   const whyNot = async (): Promise<Message | null> => {
     if (!writes) return papersReadOnlyReason(engagement) ?? {key: 'team.problem.notMember'}
-    if (await isBarredByImpairment(deps.db, engagement, actor.officialId, deps.clock.today())) return {key: 'team.problem.impaired'}
+    if (await isBarredByImpairment(deps.db, engagement, actor.officialId, deps.clock.today()))
+      return {key: 'team.problem.impaired'}
     const key = whyUntestable(ledger)
     return key === null ? null : {key}
   }

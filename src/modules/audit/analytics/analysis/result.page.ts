@@ -4,37 +4,37 @@ import {newId} from '#lib'
 import {documentCell, numericCell} from '#services/approvals'
 import type {JobProgress} from '#services/jobs'
 import {formatWithCommas} from '#thai'
-import {pageHead, buildPager, withQuery} from '#web'
+import {buildPager, pageHead, withQuery} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
-import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
-import {explanationPath, isSample, resultPath, samplesPath, testsPath, resultsToPaperPath} from './analysis.ts'
-import {benfordExpectedShare, lowestDigitPair, calculateDigitShares} from './first-digits.ts'
+import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
+import {explanationPath, isSample, resultPath, resultsToPaperPath, samplesPath, testsPath} from './analysis.ts'
+import {benfordExpectedShare, calculateDigitShares, lowestDigitPair} from './first-digits.ts'
 import {
-  takeFirstHits,
+  buildBreakdownTable,
   type HitTable,
-  toHitViewModel,
   type Locale,
   type NumberedHit,
   numberedHits,
-  buildBreakdownTable,
   resultSourceFacts,
+  takeFirstHits,
+  toHitViewModel,
 } from './hits.page.ts'
 import {areAllHitsStored} from './outcome.ts'
 import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
 import type {findingsOfLedger, ListedResult, listPapersWithResult} from './result.store.ts'
 import {
-  parseAnalysisQuery,
-  formatHitCounts,
-  describeResultCoverage,
-  parseStoredHits,
-  linesOfHits,
-  formatAnalysisName,
-  describeAnalysisOutcome,
-  type ReviewedResult,
-  formatResultRemarks,
   describeAnalysis,
+  describeAnalysisOutcome,
+  describeResultCoverage,
+  formatAnalysisName,
+  formatHitCounts,
+  formatResultRemarks,
+  linesOfHits,
+  parseAnalysisQuery,
   parseResultSummary,
+  parseStoredHits,
+  type ReviewedResult,
 } from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 import {buildAnalysisJobView, buildTestStatusBadge} from './tests.page.ts'
@@ -100,7 +100,11 @@ function buildDigitPairChart(result: LedgerResultTable, t: Translate) {
     }
   })
   const table = {
-    head: [documentCell(t('hit.digits.pair')), numericCell(t('analysis.part.rows')), numericCell(t('hit.digits.expected'))],
+    head: [
+      documentCell(t('hit.digits.pair')),
+      numericCell(t('analysis.part.rows')),
+      numericCell(t('hit.digits.expected')),
+    ],
     rows: pairs.map((count, at) => [
       documentCell(String(lowestDigitPair + at)),
       numericCell(formatWithCommas(count)),
@@ -117,7 +121,9 @@ const maxRowsPerHit = 10
 export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
-  return one.length > 0 ? one : takeFirstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * maxRowsPerHit, maxRowsPerHit)
+  return one.length > 0
+    ? one
+    : takeFirstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * maxRowsPerHit, maxRowsPerHit)
 }
 
 type ResultPageData = LedgerContext & {
@@ -146,13 +152,19 @@ export function resultPage(read: ResultPageData, locale: Locale) {
   const isEarlier = isEnded && !linesOfHits(result)
   const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
   const coverage = describeResultCoverage(ledger, result, t)
-  const counts = coverage.tested === 0 && !result.hitCount ? buildTestStatusBadge(ledger, result, t).label : formatHitCounts(result, t)
+  const counts =
+    coverage.tested === 0 && !result.hitCount
+      ? buildTestStatusBadge(ledger, result, t).label
+      : formatHitCounts(result, t)
   const origin = {result: result.id}
   const revocationOf = (id: string | null) =>
     writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
   const findingOf = findingButtons(read, t)
   return {
-    ...pageHead(formatAnalysisName(kind, t), ...crumbsToLedger(read, t), {label: t(`analysis.${list}.title`), href: above}),
+    ...pageHead(formatAnalysisName(kind, t), ...crumbsToLedger(read, t), {
+      label: t(`analysis.${list}.title`),
+      href: above,
+    }),
     badge: isEnded && !isSample(kind) ? buildTestStatusBadge(ledger, result, t) : null,
     lead: describeAnalysis(ledger, parseAnalysisQuery(result), t),
     means: t(`analysis.kind.${kind}.means`),

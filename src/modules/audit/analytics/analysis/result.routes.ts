@@ -1,35 +1,42 @@
 import type {Deps, Translate} from '#core'
-import {conflict, idPattern, pluckIds, notFound, orNotFound} from '#lib'
+import {conflict, idPattern, notFound, orNotFound, pluckIds} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader} from '#web'
+import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
 import {requiredTickedIds} from '#web/fields'
 import {paperRoute} from '../../fieldwork/paper/paper-route.ts'
 import {loadEngagementForPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {exportHitsJob, isSample, rankingPath, resultPath, testsPath} from './analysis.ts'
+import {attachResultsToPaper, detachResultFromPaper, draftFindingFromHit} from './attached-results.actions.ts'
 import {explainHits, revokeExplanation} from './explanation.actions.ts'
-import {describeExplainedHits, describeLedgerHits, listUnstoredHitExplanations, hitId} from './explanation.page.ts'
+import {describeExplainedHits, describeLedgerHits, hitId, listUnstoredHitExplanations} from './explanation.page.ts'
 import {listExplanationBatch} from './explanation.store.ts'
-import {applyExplanationsToResults, unexplainedHitLines, applyHitExplanations} from './explanation.ts'
+import {applyExplanationsToResults, applyHitExplanations, unexplainedHitLines} from './explanation.ts'
 import {explanationText, hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
-import {draftFindingFromHit, attachResultsToPaper, detachResultFromPaper} from './in-paper.actions.ts'
 import {areAllHitsStored, maxStoredRows} from './outcome.ts'
 import {loadRankedResults} from './ranking.ts'
 import {
+  assertLedgerTestable,
   crumbsToLedger,
   ledgerForms,
   ledgerRoute,
-  loadLedgerForTester,
   loadLedgerContext,
-  assertLedgerTestable,
+  loadLedgerForTester,
   loadRequestedResult,
 } from './read-ledger.ts'
 import {requestedHits, resultPage} from './result.page.ts'
-import {findingsOfLedger, paperChoices, listPapersWithResult, loadResultProgress, ledgerResultsByIds, listLedgerResults} from './result.store.ts'
-import {parseStoredHits, latestTestResults, formatAnalysisName, describeAnalysisOutcome} from './result.ts'
+import {
+  findingsOfLedger,
+  ledgerResultsByIds,
+  listLedgerResults,
+  listPapersWithResult,
+  loadResultProgress,
+  paperChoices,
+} from './result.store.ts'
+import {describeAnalysisOutcome, formatAnalysisName, latestTestResults, parseStoredHits} from './result.ts'
 
 const resultRoute = `${ledgerRoute}/results/:resultId`
 
@@ -70,7 +77,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
         hidden: named ? [{name: 'result', value: named.id}] : [],
       }
     },
-    run: (tx, {ledger}, {paperId, results}) => attachResultsToPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
+    run: (tx, {ledger}, {paperId, results}) =>
+      attachResultsToPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
     redirect: (id, {ledger}) => workingPaperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
@@ -116,7 +124,11 @@ async function loadAttachableResults(ctx: Ctx, deps: Deps) {
   const ended = (await listLedgerResults(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
   const {result} = ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx)
   const named = ended.find(({id}) => id === result)
-  return {...data, named, offered: await applyExplanationsToResults(deps.db, data.ledger, named ? [named] : latestTestResults(ended))}
+  return {
+    ...data,
+    named,
+    offered: await applyExplanationsToResults(deps.db, data.ledger, named ? [named] : latestTestResults(ended)),
+  }
 }
 
 async function loadResult(ctx: Ctx, deps: Deps) {
@@ -176,13 +188,17 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     messages: 'hit',
     above: (data, t) => [
       ...crumbsToLedger(data, t),
-      {label: data.result ? formatAnalysisName(data.result.kind, t) : t('analysis.ranking.title'), href: originPath(data)},
+      {
+        label: data.result ? formatAnalysisName(data.result.kind, t) : t('analysis.ranking.title'),
+        href: originPath(data),
+      },
     ],
   })
   form('explain', {
     path: `${ledgerRoute}/explanations/new`,
     load: (ctx: Ctx) => loadSelectedHits(ctx, deps),
-    elsewhere: (data) => (data.hits.length > 0 ? null : {location: originPath(data), flash: {key: 'hit.problem.tickSome'}}),
+    elsewhere: (data) =>
+      data.hits.length > 0 ? null : {location: originPath(data), flash: {key: 'hit.problem.tickSome'}},
     requireOpen: assertLedgerTestable,
     fields: {
       reason: field.textarea(1000, {help: true, rows: 3}),
@@ -191,7 +207,9 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     async widgets({ledger, hits, isCut}, _, ctx) {
       const described = await describeLedgerHits(deps.db, ledger, hits, getPageReader(ctx, deps))
       const options = hits.map(({id}, at) => ({value: id, ...described[at]!}))
-      return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxHitsPerExplanation}}}
+      return {
+        hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxHitsPerExplanation}},
+      }
     },
     values: ({hits}) => ({hits: pluckIds(hits)}),
     page,

@@ -105,12 +105,19 @@ const dateSampleSize = 51
 
 /** Returns the median date of rows sampled evenly across the ledger. A few mistyped dates do not affect the median. */
 async function findMedianDate(db: Reader, {id, rowCount}: LedgerTable): Promise<Day | undefined> {
-  const lines = Array.from({length: dateSampleSize}, (_, step) => Math.floor((step * (rowCount ?? 0)) / dateSampleSize) + 1)
+  const lines = Array.from(
+    {length: dateSampleSize},
+    (_, step) => Math.floor((step * (rowCount ?? 0)) / dateSampleSize) + 1,
+  )
   const days = (await selectLedgerRows(db, id, lines)).flatMap(({day}) => day ?? []).sort()
   return days[days.length >> 1]
 }
 
-async function holidaysWithin(db: Reader, first: Day, last: Day): Promise<Pick<LedgerTestDefaults, 'holidays' | 'years'>> {
+async function holidaysWithin(
+  db: Reader,
+  first: Day,
+  last: Day,
+): Promise<Pick<LedgerTestDefaults, 'holidays' | 'years'>> {
   const calendar = await holidayCalendar(db)
   const all = Array.from({length: yearOf(last) - yearOf(first) + 1}, (_, step) => yearOf(first) + step)
   const years = all.filter((year) => calendar.covers(dayFromParts(year, 1, 1)))

@@ -8,14 +8,14 @@ import {ledgerFieldLabel} from '../ledger/ledger.page.ts'
 import {ledgerFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
-  type AnalysisQuery,
-  type LedgerHit,
-  isSample,
-  type RowSkipReason,
-  type ResultKind,
-  type StoredHit,
-  type AnalysisSummary,
   type AnalysisParameters,
+  type AnalysisQuery,
+  type AnalysisSummary,
+  isSample,
+  type LedgerHit,
+  type ResultKind,
+  type RowSkipReason,
+  type StoredHit,
   testKinds,
 } from './analysis.ts'
 import {atIssueMeasures} from './at-issue.ts'
@@ -23,17 +23,21 @@ import {getLedgerShape} from './book.store.ts'
 import {ageingStartField} from './book.ts'
 import {listExpectedLedgerFields} from './cells.ts'
 import {ledgerTests} from './ledger-tests.ts'
-import {areAllHitsStored, type AnalysisOutcome} from './outcome.ts'
+import {type AnalysisOutcome, areAllHitsStored} from './outcome.ts'
 import {unpackHitLines} from './packed-hits.ts'
 import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
-export const parseAnalysisQuery = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
+export const parseAnalysisQuery = ({
+  kind,
+  parameters,
+}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
   parameters: readJson<Partial<AnalysisParameters>>(parameters),
 })
 
 export const parseStoredHits = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => readJson(hits ?? '[]')
-export const parseResultSummary = ({summary}: Pick<LedgerResultTable, 'summary'>): AnalysisSummary => readJson(summary ?? '{}')
+export const parseResultSummary = ({summary}: Pick<LedgerResultTable, 'summary'>): AnalysisSummary =>
+  readJson(summary ?? '{}')
 
 export const serialiseAnalysisOutcome = ({summary, hits, coverage, ...counts}: AnalysisOutcome) => ({
   ...counts,
@@ -170,7 +174,11 @@ export function describeResultCoverage(ledger: LedgerTable, {kind, coverage}: Re
 }
 
 /** Describes what a test found, always together with how many rows it covered. */
-export function describeAnalysisOutcome(ledger: LedgerTable, result: ResultCounts & ResultCoverage, t: Translate): string {
+export function describeAnalysisOutcome(
+  ledger: LedgerTable,
+  result: ResultCounts & ResultCoverage,
+  t: Translate,
+): string {
   const {tested, text} = describeResultCoverage(ledger, result, t)
   return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : formatHitCounts(result, t)} · ${text}`
 }
@@ -180,10 +188,15 @@ export const formatHitNote = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>,
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
 
-export function formatResultRemarks(result: Pick<LedgerResultTable, 'kind' | 'summary' | 'coverage'>, t: Translate): string[] {
+export function formatResultRemarks(
+  result: Pick<LedgerResultTable, 'kind' | 'summary' | 'coverage'>,
+  t: Translate,
+): string[] {
   const {said = [], atIssue: amount} = parseResultSummary(result)
   return [
-    ...(amount ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})] : []),
+    ...(amount
+      ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})]
+      : []),
     ...said
       .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
       .map(({key, values}) => t(key, values)),

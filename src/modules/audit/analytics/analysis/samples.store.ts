@@ -5,7 +5,7 @@ import {generateSampleSeed} from '../../fieldwork/paper/sample.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {calculatePlannedSampleSize, toSamplingPlan} from '../sampling/plan.fields.ts'
 import {parseStratumBounds, type SampleInput} from './analysis.fields.ts'
-import type {AnalysisQuery, SampleKind, AnalysisParameters} from './analysis.ts'
+import type {AnalysisParameters, AnalysisQuery, SampleKind} from './analysis.ts'
 import {getLedgerShape} from './book.store.ts'
 import {amountField} from './book.ts'
 import {listLedgerResults} from './result.store.ts'
@@ -48,7 +48,12 @@ async function resolveSampleSide(
   return kind === 'random' && !knowsSides ? undefined : 'positive'
 }
 
-async function countRows(db: Reader, ledger: LedgerTable, kind: SampleKind, side: AnalysisParameters['side']): Promise<number> {
+async function countRows(
+  db: Reader,
+  ledger: LedgerTable,
+  kind: SampleKind,
+  side: AnalysisParameters['side'],
+): Promise<number> {
   if (!side) return ledger.rowCount ?? 0
   const amount = sql<number>`coalesce(${sql.ref(amountField(getLedgerShape(ledger)))}, 0)`
   const {count} = await db

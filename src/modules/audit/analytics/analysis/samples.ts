@@ -2,8 +2,14 @@
 // from being reproduced. Samples without a `side` must still be drawn from all rows, regardless of sign.
 import {invalidField} from '#lib'
 import {drawSample} from '../../fieldwork/paper/sample.ts'
-import type {LedgerTestOutput, LedgerHit, BreakdownRow, SampleKind, AnalysisParameters} from './analysis.ts'
-import {type NumericLedger, countLedgerRowsWhere, buildLedgerBreakdown, buildSkippedRowsRemark, absoluteRowAmount} from './book.ts'
+import type {AnalysisParameters, BreakdownRow, LedgerHit, LedgerTestOutput, SampleKind} from './analysis.ts'
+import {
+  absoluteRowAmount,
+  buildLedgerBreakdown,
+  buildSkippedRowsRemark,
+  countLedgerRowsWhere,
+  type NumericLedger,
+} from './book.ts'
 
 /** Returns whether a row is outside the sampled population because its amount has the opposite sign. */
 export const hasOppositeSign = (book: NumericLedger, side: AnalysisParameters['side'], line: number): boolean =>
@@ -13,7 +19,11 @@ export const hasOppositeSign = (book: NumericLedger, side: AnalysisParameters['s
  * Counts and sums the rows of one sign whose absolute amount is `least` or more. The loop makes no function calls,
  * because it runs several times per sample.
  */
-function totalRowsFromAmount({amount: amounts}: NumericLedger, side: AnalysisParameters['side'], least: number): BreakdownRow {
+function totalRowsFromAmount(
+  {amount: amounts}: NumericLedger,
+  side: AnalysisParameters['side'],
+  least: number,
+): BreakdownRow {
   const sign = side === 'negative' ? -1 : 1
   const part = {count: 0, amount: 0}
   for (let line = 1; line < amounts.length; line++) {
@@ -29,7 +39,12 @@ function totalRowsFromAmount({amount: amounts}: NumericLedger, side: AnalysisPar
  * Returns the row count and amount of the population. Rows with a zero or missing amount count as positive, except in
  * monetary unit sampling, which cannot draw them.
  */
-function measurePopulation(book: NumericLedger, kind: SampleKind, side: AnalysisParameters['side'], negative: BreakdownRow): BreakdownRow {
+function measurePopulation(
+  book: NumericLedger,
+  kind: SampleKind,
+  side: AnalysisParameters['side'],
+  negative: BreakdownRow,
+): BreakdownRow {
   if (side === 'negative') return negative
   const {count, amount} = totalRowsFromAmount(book, 'positive', 1)
   if (!side) return {count: book.count, amount: amount + negative.amount}
@@ -48,12 +63,20 @@ export function drawLedgerSample(book: NumericLedger, kind: SampleKind, terms: A
   if (count === 0 && side === 'negative') throw invalidField('side', 'sampling.problem.noRows')
   if (count === 0) throw invalidField('kind', 'sampling.problem.noRows')
   if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
-  const found = {random: drawRandomSample, strata: drawStratifiedSample, monetary: drawMonetaryUnitSample}[kind](book, terms, population)
+  const found = {random: drawRandomSample, strata: drawStratifiedSample, monetary: drawMonetaryUnitSample}[kind](
+    book,
+    terms,
+    population,
+  )
   const remark = {key: `sampling.remark.${side ?? 'all'}`, values: {rows: negative.count, amount: negative.amount}}
   return {...found, population, said: [...(found.said ?? []), ...(negative.count > 0 ? [remark] : [])]}
 }
 
-function drawRandomSample(book: NumericLedger, {size, seed, side}: AnalysisParameters, {count}: BreakdownRow): LedgerTestOutput {
+function drawRandomSample(
+  book: NumericLedger,
+  {size, seed, side}: AnalysisParameters,
+  {count}: BreakdownRow,
+): LedgerTestOutput {
   const places = drawSample({count, size, seed, method: 'random'})
   const hits: LedgerHit[] = []
   for (let line = 1, passed = 0; hits.length < size; line++)
@@ -87,7 +110,8 @@ function allocateToStrata(strata: readonly BreakdownRow[], size: number, least: 
   const parts = strata.map((part) => ({...part, drawn: Math.min(part.count, least)}))
   const fewest = parts.reduce((sum, {drawn}) => sum + drawn, 0)
   if (size < fewest) throw invalidField('size', 'analysis.problem.fewerThanStrata', {fewest})
-  const weight = (one: Required<BreakdownRow>, other: Required<BreakdownRow>) => BigInt(one.amount) * BigInt(other.drawn + 1)
+  const weight = (one: Required<BreakdownRow>, other: Required<BreakdownRow>) =>
+    BigInt(one.amount) * BigInt(other.drawn + 1)
   for (let left = size - fewest; left > 0; left--) {
     const open = parts.filter(({count, drawn}) => drawn < count)
     open.reduce((best, part) => (weight(part, best) >= weight(best, part) ? part : best)).drawn += 1
@@ -111,7 +135,11 @@ function findHighValueRows(book: NumericLedger, side: AnalysisParameters['side']
 }
 
 /** Draws a monetary unit sample: each satang is a sampling unit, and a row is selected if any of its units is drawn. */
-function drawMonetaryUnitSample(book: NumericLedger, {size, seed, side}: AnalysisParameters, {amount: total}: BreakdownRow): LedgerTestOutput {
+function drawMonetaryUnitSample(
+  book: NumericLedger,
+  {size, seed, side}: AnalysisParameters,
+  {amount: total}: BreakdownRow,
+): LedgerTestOutput {
   if (total < size || !Number.isSafeInteger(total)) throw invalidField('kind', 'analysis.problem.noMoney')
   const full = side ? findHighValueRows(book, side, total, size) : {count: 0, amount: 0, from: Number.POSITIVE_INFINITY}
   const left = size - full.count

@@ -8,7 +8,10 @@ export type NumericColumnValues = Float32Array | Float64Array
  * Returns the line numbers that pass `wanted` and have a value in every key column, sorted by those keys and then by
  * line. The next call overwrites the returned array. Columns that were not loaded are ignored.
  */
-export type LineSorter = (keys: readonly NumericColumnValues[], wanted?: (line: number) => boolean) => Promise<Int32Array>
+export type LineSorter = (
+  keys: readonly NumericColumnValues[],
+  wanted?: (line: number) => boolean,
+) => Promise<Int32Array>
 
 const radix = 2 ** 16
 
@@ -35,7 +38,11 @@ export function createLineSorter(count: number): LineSorter {
   }
 }
 
-function collectSortableLines(list: Int32Array, keys: readonly NumericColumnValues[], wanted: (line: number) => boolean): number {
+function collectSortableLines(
+  list: Int32Array,
+  keys: readonly NumericColumnValues[],
+  wanted: (line: number) => boolean,
+): number {
   let size = 0
   for (let line = 1; line <= list.length; line++) {
     let sum = 0

@@ -2,7 +2,7 @@
 
 import type {Json} from '#lib'
 import type {AuditRecordedColumns} from '../../paper-columns.ts'
-import type {AnalysisCoverage, ResultKind, StoredHit, AnalysisSummary} from './analysis.ts'
+import type {AnalysisCoverage, AnalysisSummary, ResultKind, StoredHit} from './analysis.ts'
 
 declare module '#core' {
   interface Database {

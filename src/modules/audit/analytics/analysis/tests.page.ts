@@ -9,11 +9,11 @@ import {
   isSample,
   rankingPath,
   resultPath,
+  resultsToPaperPath,
   samplesPath,
   type TestKind,
   testGroups,
   testsPath,
-  resultsToPaperPath,
 } from './analysis.ts'
 import {atIssueMeasures} from './at-issue.ts'
 import {getLedgerShape} from './book.store.ts'
@@ -22,13 +22,13 @@ import {ledgerTests, listTestsWithMissingFields} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
 import {
-  parseAnalysisQuery,
-  formatHitCounts,
+  describeAnalysis,
   describeResultCoverage,
   formatAnalysisName,
-  type ReviewedResult,
-  describeAnalysis,
+  formatHitCounts,
+  parseAnalysisQuery,
   parseResultSummary,
+  type ReviewedResult,
   withoutTotalAmount,
 } from './result.ts'
 
@@ -62,7 +62,11 @@ export function buildAnalysisJobView(progress: JobProgress | null, href: string,
   }
 }
 
-type TestsPageData = {ended: readonly ReviewedResult<ListedResult>[]; usual: LedgerTestDefaults; progress: JobProgress | null}
+type TestsPageData = {
+  ended: readonly ReviewedResult<ListedResult>[]
+  usual: LedgerTestDefaults
+  progress: JobProgress | null
+}
 
 export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPageData, t: Translate) {
   const {ledger, writes} = read
@@ -116,7 +120,11 @@ function foundText(result: ReviewedResult<ListedResult>, t: Translate): string {
 }
 
 /** Builds the status badge of a test result. The badge is green only if every row was tested and none was flagged. */
-export function buildTestStatusBadge(ledger: LedgerTable, result: ReviewedResult<ListedResult> | undefined, t: Translate) {
+export function buildTestStatusBadge(
+  ledger: LedgerTable,
+  result: ReviewedResult<ListedResult> | undefined,
+  t: Translate,
+) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.review?.open.hitCount === 0) return {tone: 'info', label: t('hit.state.allExplained')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}

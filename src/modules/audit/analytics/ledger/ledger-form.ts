@@ -21,7 +21,12 @@ export type LedgerImportField =
 
 type Names = [heading: string, ...also: (string | RegExp)[]]
 
-const column = (field: LedgerImportField, kind: Column['kind'], [heading, ...also]: Names, more = {}): Column<LedgerImportField> => ({
+const column = (
+  field: LedgerImportField,
+  kind: Column['kind'],
+  [heading, ...also]: Names,
+  more = {},
+): Column<LedgerImportField> => ({
   field,
   kind,
   heading,

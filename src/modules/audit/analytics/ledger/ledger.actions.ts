@@ -1,6 +1,6 @@
 import {type Caller, can, type Deps, type ReasonOnlyInput, type Tx, yieldToEventLoop} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {type ImportParameters, deleteUploadedFile, type ImportHandler} from '#services/imports'
+import {deleteUploadedFile, type ImportHandler, type ImportParameters} from '#services/imports'
 import {isJobActive, jobProgress, scheduleJob} from '#services/jobs'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
 import {lockEngagementForPapers} from '../../fieldwork/paper/working-paper.actions.ts'
@@ -15,7 +15,11 @@ import type {LedgerTable} from './tables.ts'
  * Creates the import handler for a ledger upload, which schedules a background job to parse the file.
  * @throws Refusal not-found, forbidden
  */
-export async function ledgerImportHandler({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
+export async function ledgerImportHandler(
+  {db}: Deps,
+  {ability}: Caller,
+  about: ImportParameters,
+): Promise<ImportHandler> {
   const {engagementId = '', kind, title = ''} = about
   const engagement = orNotFound(await engagements.one(db, ability, engagementId))
   const {unitId} = engagement
@@ -26,13 +30,22 @@ export async function ledgerImportHandler({db}: Deps, {ability}: Caller, about: 
     keptWith: (subjectId) => ({subject: 'Ledger', subjectId, unitId}),
     isEvidence: true,
     async later(tx, {id, name: fileName, again}) {
-      const plan = () => scheduleJob(tx.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: tx.actor.accountId})
+      const plan = () =>
+        scheduleJob(tx.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: tx.actor.accountId})
       if (again) {
         const ledger = await lockUnconfirmedLedger(tx, engagementId, id, null)
         await ledgers.change(tx, ledger, {...pendingImportColumns, jobId: await plan()}, 'reading-requested')
       } else {
         await requireTeamMember(tx, await lockEngagementForPapers(tx, engagementId, 'work'))
-        const input = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...pendingImportColumns, jobId: await plan()}
+        const input = {
+          engagementId,
+          unitId,
+          kind: kind as LedgerKind,
+          title,
+          fileName,
+          ...pendingImportColumns,
+          jobId: await plan(),
+        }
         const {payload} = await ledgers.insert(tx, input, id)
         ledgers.tell(tx, {id, unitId}, 'sent', payload)
       }
@@ -55,7 +68,12 @@ const pendingImportColumns = {
  * Locks and returns an unconfirmed ledger, after checking that the user is on the engagement team.
  * @throws Refusal conflict if the ledger is confirmed, is being imported, or has changed
  */
-async function lockUnconfirmedLedger(tx: Tx, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
+async function lockUnconfirmedLedger(
+  tx: Tx,
+  engagementId: string,
+  id: string,
+  version: number | null,
+): Promise<LedgerTable> {
   await requireTeamMember(tx, await lockEngagementForPapers(tx, engagementId, 'work'))
   const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
   if (ledger.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
@@ -69,7 +87,11 @@ async function lockUnconfirmedLedger(tx: Tx, engagementId: string, id: string, v
  * change afterwards.
  * @throws Refusal conflict
  */
-export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {version, ...reconciliation}: LedgerReconciliation): Promise<void> {
+export async function confirmLedger(
+  tx: Tx,
+  {engagementId, id}: LedgerTable,
+  {version, ...reconciliation}: LedgerReconciliation,
+): Promise<void> {
   const ledger = await lockUnconfirmedLedger(tx, engagementId, id, version)
   if (ledger.state !== 'read') throw conflict('ledger.problem.notRead')
   const confirmed = {state: 'confirmed', confirmedOn: tx.today, confirmedByName: tx.actor.name} as const

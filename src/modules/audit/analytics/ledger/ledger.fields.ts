@@ -3,7 +3,7 @@ import type {Problem} from '#lib'
 import {tableUploadField} from '#services/imports'
 import {field, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
-import {type LedgerTotals, isLedgerReconciled, ledgerKinds, maxLedgerRows} from './ledger.ts'
+import {isLedgerReconciled, type LedgerTotals, ledgerKinds, maxLedgerRows} from './ledger.ts'
 
 const kindOptions = (t: Translate) =>
   ledgerKinds.map((value) => ({value, label: t(`ledger.kind.${value}`), help: t(`ledger.kindHelp.${value}`)}))
@@ -26,7 +26,10 @@ export type LedgerReconciliation = VersionedInput<typeof ledgerReconciliationFie
  * Validates a ledger's reconciliation. A reason is required if the ledger differs from its control figures or has no
  * control total.
  */
-export function validateLedgerReconciliation(reconciliation: Partial<LedgerReconciliation>, ledger: LedgerTotals): Problem[] {
+export function validateLedgerReconciliation(
+  reconciliation: Partial<LedgerReconciliation>,
+  ledger: LedgerTotals,
+): Problem[] {
   const {controlTotal, controlCount, controlSource, differenceReason} = reconciliation
   if (controlTotal === undefined || controlCount === undefined || ledger.total === null) return []
   const by = Math.abs(ledger.total - (controlTotal ?? 0))

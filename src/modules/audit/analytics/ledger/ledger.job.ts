@@ -3,21 +3,24 @@ import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
 import {orNotFound, Refusal, releasableBytes, releaseBuffer} from '#lib'
 import {runInWorker, unpackRows} from '#lib/sheets'
-import {type CellProblem, openQuestions, type ImportRemark, buildAuditImportTarget} from '#lib/tables'
+import {buildAuditImportTarget, type CellProblem, type ImportRemark, openQuestions} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
-import {saveImportReading, loadUploadedFile} from '#services/imports'
+import {loadUploadedFile, saveImportReading} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {deleteLedgerRowBatch, insertLedgerRows, ledgers} from './ledger.store.ts'
 import {ledgerFields, ledgerPath, moneyFields, totalField} from './ledger.ts'
-import type {ParsedLedgerRow, LedgerParseOptions, ParsedLedger} from './read-rows.ts'
+import type {LedgerParseOptions, ParsedLedger, ParsedLedgerRow} from './read-rows.ts'
 import type {LedgerTable, NewLedgerRow} from './tables.ts'
 
 /**
  * Creates an accumulator that numbers and completes a ledger's rows in file order, and calculates the totals and hash
  * used to reconcile and identify the ledger.
  */
-export function createLedgerAccumulator(ledgerId: string, {fields: present, turned}: Pick<ParsedLedger, 'fields' | 'turned'>) {
+export function createLedgerAccumulator(
+  ledgerId: string,
+  {fields: present, turned}: Pick<ParsedLedger, 'fields' | 'turned'>,
+) {
   const hasSides = present.includes('debit') || present.includes('credit')
   const isDerived = hasSides && !present.includes('amount')
   const fields = ledgerFields.filter((field) => present.includes(field) || (isDerived && field === 'amount'))
@@ -91,7 +94,9 @@ export const importLedgerFile: JobRunner = async (deps, run) => {
   const tallied = createLedgerAccumulator(ledger.id, read)
   for (let at = 0; isWhole && at < read.pieces.length; at += chunksPerTransaction) {
     if (signal.aborted) return null
-    progress(parsingProgressShare + ((1 - parsingProgressShare) * at) / read.pieces.length, {key: 'ledger.doing.storing'})
+    progress(parsingProgressShare + ((1 - parsingProgressShare) * at) / read.pieces.length, {
+      key: 'ledger.doing.storing',
+    })
     const rows = read.pieces
       .slice(at, at + chunksPerTransaction)
       .flatMap((piece) => unpackRows<ParsedLedgerRow>(piece))

@@ -3,23 +3,23 @@ import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import {formatRowPositions} from '#lib/tables'
 import type {FileView} from '#services/files'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import type {buildImportPanel} from '#services/imports'
 import {isJobActive, type JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, formatWithCommas, type Lang} from '#thai'
-import {callout, confirmButton, listPage, optionalFact, type PageReader, pageHead, buildPager} from '#web'
+import {buildPager, callout, confirmButton, listPage, optionalFact, type PageReader, pageHead} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {workingPaperPath, papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
+import {papersReadOnlyReason, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {listLedgerDependants} from './ledger.store.ts'
 import {
-  parseLedgerFields,
   isLedgerReconciled,
   type LedgerField,
   ledgerPath,
   ledgersPath,
   moneyFields,
+  parseLedgerFields,
   priceFields,
   totalField,
 } from './ledger.ts'
@@ -156,7 +156,6 @@ function buildLedgerFacts(ledger: LedgerTable, {lang, t}: PageReader) {
   ].flat()
 }
 
-
 type Engagement = Pick<EngagementTable, 'id' | 'title' | 'kind' | 'state'>
 
 export const crumbsToLedgers = ({id, title}: Pick<Engagement, 'id' | 'title'>, t: Translate) => [
@@ -209,7 +208,11 @@ export function ledgersPage(
     'ledger.one',
     items,
     [
-      {label: 'ledger.field.rowCount', of: ({count}) => (count === null ? null : formatWithCommas(count)), as: 'number'},
+      {
+        label: 'ledger.field.rowCount',
+        of: ({count}) => (count === null ? null : formatWithCommas(count)),
+        as: 'number',
+      },
       {label: 'ledger.totalInBaht', of: ({total}) => (total === null ? null : formatBaht(total)), as: 'number'},
       {label: 'ledger.stateLabel', of: ({state}) => state, as: 'nowrap'},
     ],
@@ -258,7 +261,12 @@ export function ledgerDisplayColumns(ledger: LedgerLayout, lang: Lang, t: Transl
     return field === 'day' || field === 'dueOn' ? formatDay(value, lang, 'short') : value
   }
   return [
-    {field: 'place', label: t('ledger.column.place'), isNumber: true, of: ({place}) => formatRowPositions([place], sheets)},
+    {
+      field: 'place',
+      label: t('ledger.column.place'),
+      isNumber: true,
+      of: ({place}) => formatRowPositions([place], sheets),
+    },
     ...parseLedgerFields(ledger).map((field) => ({
       field,
       label: ledgerFieldLabel(ledger, field, t),

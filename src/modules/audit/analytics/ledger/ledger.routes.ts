@@ -2,15 +2,15 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {buildImportPanel, buildImportFormOptions, findUploadedTable} from '#services/imports'
+import {buildImportFormOptions, buildImportPanel, findUploadedTable} from '#services/imports'
 import {isJobActive, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   formGroup,
+  getPageReader,
   type Input,
   type Routes,
-  getPageReader,
   translatorFor,
   withdrawalButton,
   withdrawalForm,
@@ -18,11 +18,23 @@ import {
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
-import {loadEngagementHeaderForPapers, loadEngagementForPapers} from '../../fieldwork/paper/read-paper.ts'
+import {loadEngagementForPapers, loadEngagementHeaderForPapers} from '../../fieldwork/paper/read-paper.ts'
 import {papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
-import {confirmLedger, ledgerWithdrawal, assertLedgerWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
-import {validateLedgerReconciliation, ledgerReconciliationFields, ledgerUploadFields} from './ledger.fields.ts'
-import {crumbsToLedgers, ledgerPage, ledgersPage, buildLedgerDependantLinks, ledgerRowsPerPage, formatLedgerTotals} from './ledger.page.ts'
+import {
+  assertLedgerWithdrawable,
+  confirmLedger,
+  ledgerWithdrawal,
+  unconfirmedLedgerWithdrawal,
+} from './ledger.actions.ts'
+import {ledgerReconciliationFields, ledgerUploadFields, validateLedgerReconciliation} from './ledger.fields.ts'
+import {
+  buildLedgerDependantLinks,
+  crumbsToLedgers,
+  formatLedgerTotals,
+  ledgerPage,
+  ledgerRowsPerPage,
+  ledgersPage,
+} from './ledger.page.ts'
 import {ledgers, listLedgerDependants, listLedgerRowsAfter} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
@@ -56,10 +68,14 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     values: () => ({kind: 'payments'}),
     page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
     check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
-    ...buildImportFormOptions(deps, 'ledger', (engagement: EngagementRow, {kind, title}: Input<typeof ledgerUploadFields>) => {
-      assertPapersWritable(engagement)
-      return {kind, title, engagementId: engagement.id}
-    }),
+    ...buildImportFormOptions(
+      deps,
+      'ledger',
+      (engagement: EngagementRow, {kind, title}: Input<typeof ledgerUploadFields>) => {
+        assertPapersWritable(engagement)
+        return {kind, title, engagementId: engagement.id}
+      },
+    ),
   })
   listRoutes(router, deps, {path: ledgerRoute, view: 'audit/ledger/show', page: (ctx) => loadLedger(ctx, deps)})
   form('tie', {

@@ -34,7 +34,11 @@ export const ledgers = entity('ledger', {
 })
 
 /** Loads ledger rows by line number, in file order. Pass at most a few hundred lines per call. */
-export const selectLedgerRows = async (db: Reader, ledgerId: string, lines: readonly number[]): Promise<LedgerRowTable[]> =>
+export const selectLedgerRows = async (
+  db: Reader,
+  ledgerId: string,
+  lines: readonly number[],
+): Promise<LedgerRowTable[]> =>
   lines.length === 0
     ? []
     : db
@@ -45,7 +49,12 @@ export const selectLedgerRows = async (db: Reader, ledgerId: string, lines: read
         .orderBy('line')
         .execute()
 
-export function listLedgerRowsAfter(db: Reader, ledgerId: string, query: {after: number; unread: boolean}, limit: number) {
+export function listLedgerRowsAfter(
+  db: Reader,
+  ledgerId: string,
+  query: {after: number; unread: boolean},
+  limit: number,
+) {
   const rows = db.selectFrom('ledgerRow').selectAll().where('ledgerId', '=', ledgerId).where('line', '>', query.after)
   return (query.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(limit)).execute()
 }

@@ -39,7 +39,8 @@ export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string
   `${ledgersPath(engagementId)}/${id}`
 
 /** Returns the fields present in a ledger's file. */
-export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerField[] => readJson<LedgerField[]>(fields ?? '[]')
+export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerField[] =>
+  readJson<LedgerField[]>(fields ?? '[]')
 
 /**
  * Returns the field summed for reconciliation. A ledger with debits uses them, because debits and credits would cancel

@@ -2,16 +2,16 @@
 // and its text is kept separately.
 
 import {readJson} from '#lib'
-import {packRows, rowsPerPackedBlock, type Sheet, formatCellAsText, tooManyRows} from '#lib/sheets'
+import {formatCellAsText, packRows, rowsPerPackedBlock, type Sheet, tooManyRows} from '#lib/sheets'
 import {
-  type ImportAnswers,
   cleanCell,
   hasKnownLayout,
-  isBlankOrDash,
-  type TableReadReport,
-  readLargeTable,
-  type TableRow,
+  type ImportAnswers,
   type ImportTarget,
+  isBlankOrDash,
+  readLargeTable,
+  type TableReadReport,
+  type TableRow,
   wordKey,
 } from '#lib/tables'
 import {type Day, readLedgerAmount} from '#thai'
@@ -41,7 +41,10 @@ export type ParsedLedger = {
  * Parses a workbook's sheets into ledger rows.
  * @throws Refusal too-large
  */
-export function parseLedgerRows(sheets: readonly Sheet[], {kind: chosen, target = {}, answers, today}: LedgerParseOptions): ParsedLedger {
+export function parseLedgerRows(
+  sheets: readonly Sheet[],
+  {kind: chosen, target = {}, answers, today}: LedgerParseOptions,
+): ParsedLedger {
   // The upload form defaults to `payments`, so a recognised procurement layout overrides that choice.
   const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerImportForm('contracts')) ? 'contracts' : chosen
   const form = {...ledgerImportForm(kind), target}
@@ -144,12 +147,16 @@ const dayField = ({values, written}: Pick<TableRow<LedgerImportField>, 'values' 
   (!values.contract && dayFields.find((field) => values[field] || !isBlankOrDash(cleanCell(written[field])))) || 'day'
 
 const maxTextLength = 255
-const truncate = (text: string): string => (text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text)
+const truncate = (text: string): string =>
+  text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
 
 /** Matches a long number in scientific notation, of which the spreadsheet kept only the first digits. */
 const scientificNotation = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, LedgerImportField>): (row: TableRow<LedgerImportField>) => ParsedLedgerRow {
+function rowMaker(
+  kind: LedgerKind,
+  fieldOf: ReadonlyMap<string, LedgerImportField>,
+): (row: TableRow<LedgerImportField>) => ParsedLedgerRow {
   return ({place, values, written, problems}) => {
     let unread: Record<string, string> | null = null
     const leave = (field: LedgerImportField) => {
@@ -160,10 +167,13 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, LedgerImportFie
     for (const field of problems.map(({column}) => fieldOf.get(column)!))
       if (field === dated || !dayFields.includes(field)) leave(field)
     const text = (field: LedgerImportField) => truncate(values[field] ?? '') || null
-    const code = (field: LedgerImportField) => (scientificNotation.test(values[field] ?? '') ? leave(field) : text(field))
+    const code = (field: LedgerImportField) =>
+      scientificNotation.test(values[field] ?? '') ? leave(field) : text(field)
     const money = (field: LedgerImportField) => {
       const cell = written[field]
-      return values[field] ? (readLedgerAmount(typeof cell === 'number' ? cell : formatCellAsText(cell)) ?? leave(field)) : null
+      return values[field]
+        ? (readLedgerAmount(typeof cell === 'number' ? cell : formatCellAsText(cell)) ?? leave(field))
+        : null
     }
     const balance = (field: 'opening' | 'amount', side: 'opening' | 'closing') => {
       if (field in values || !(`${side}Debit` in values || `${side}Credit` in values)) return money(field)
@@ -213,7 +223,9 @@ const formatBuyerName = (subOffice: string, office = ''): string =>
  * value from a combined cell.
  */
 function splitRowByWinner(row: ParsedLedgerRow, {values, written}: TableRow<LedgerImportField>): ParsedLedgerRow[] {
-  const awards = values.award ? parseAwardCell(formatCellAsText(written.award), row.referencePrice || row.budget || null) : [undefined]
+  const awards = values.award
+    ? parseAwardCell(formatCellAsText(written.award), row.referencePrice || row.budget || null)
+    : [undefined]
   const contracts = values.contract ? parseContractCell(formatCellAsText(written.contract)) : []
   return (row.amount === null ? awards : awards.slice(0, 1)).map((award, at) => {
     const contract = contracts[contracts.length > 1 ? at : 0]

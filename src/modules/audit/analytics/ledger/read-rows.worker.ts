@@ -1,6 +1,6 @@
 // The thread in which the file of a ledger is read.
 import {Refusal, releaseBuffer} from '#lib'
-import {serveWorkerTasks, sheetLimits, extraRowAllowance, tooManyRows} from '#lib/sheets'
+import {extraRowAllowance, serveWorkerTasks, sheetLimits, tooManyRows} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {maxLedgerRows} from './ledger.ts'
 import {type LedgerParseOptions, type ParsedLedger, parseLedgerRows} from './read-rows.ts'

@@ -2,24 +2,38 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, invalidField, type Problem, Refusal, sumCounts} from '#lib'
 import {
+  buildFormWidgets,
   type Ctx,
   type Fields,
   field,
   formModel,
+  getPageReader,
   type Input,
   parseFields,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   wantsJson,
-  buildFormWidgets,
 } from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
-import {validateExpectedError, samplingCriteriaFields, samplingPlanFields, readDecimal, defaultSamplingPlan} from './plan.fields.ts'
-import {formatUpperBound, maxSampleSize, samplingMeasures, sampleSize, stringerRate, upperErrorCount, upperErrorRates} from './statistics.ts'
+import {
+  defaultSamplingPlan,
+  readDecimal,
+  samplingCriteriaFields,
+  samplingPlanFields,
+  validateExpectedError,
+} from './plan.fields.ts'
+import {
+  formatUpperBound,
+  maxSampleSize,
+  sampleSize,
+  samplingMeasures,
+  stringerRate,
+  upperErrorCount,
+  upperErrorRates,
+} from './statistics.ts'
 
 type Calculator<F extends Fields> = {
   fields: F
@@ -91,7 +105,11 @@ const boundCalculator: Calculator<typeof boundFields> = {
   },
   calculate(input, t) {
     const {projected, upper, items, basis} = calculateUpperLimit(input)
-    const values = {confidence: input.confidence, upper: formatUpperBound(upper), projected: (projected * 100).toFixed(2)}
+    const values = {
+      confidence: input.confidence,
+      upper: formatUpperBound(upper),
+      projected: (projected * 100).toFixed(2),
+    }
     const lines = [
       t(`sampling.bound.${input.method}`, values),
       ...(items === null ? [] : [t('sampling.bound.items', {items})]),
@@ -103,7 +121,15 @@ const boundCalculator: Calculator<typeof boundFields> = {
   },
 }
 
-function calculateUpperLimit({method, confidence, n, deviations, population, taints, distribution}: Input<typeof boundFields>) {
+function calculateUpperLimit({
+  method,
+  confidence,
+  n,
+  deviations,
+  population,
+  taints,
+  distribution,
+}: Input<typeof boundFields>) {
   if (method === 'monetary') {
     const upper = Math.min(1, stringerRate(confidence, n, taints, upperErrorRates[distribution ?? 'binomial']))
     return {projected: sumCounts(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}

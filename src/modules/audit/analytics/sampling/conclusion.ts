@@ -1,16 +1,16 @@
 // Describes the results of a sample test sheet, in texts shared by its page, the working paper and findings.
 import type {Translate} from '#core'
-import {type SampleEvaluation, projectItemFailures} from './evaluation.ts'
+import {projectItemFailures, type SampleEvaluation} from './evaluation.ts'
 import {formatUpperBound} from './statistics.ts'
 import {
-  getItemBookValue,
-  type DrawnSample,
-  type SampleExamination,
   calculateItemError,
-  hasFailedCheck,
-  type TickSheetItem,
-  isItemExamined,
+  type DrawnSample,
+  getItemBookValue,
   getItemTick,
+  hasFailedCheck,
+  isItemExamined,
+  type SampleExamination,
+  type TickSheetItem,
 } from './tick-sheet.ts'
 
 export const formatExaminationProgress = ({sample: {items}, sheet}: SampleExamination, t: Translate): string =>
@@ -43,9 +43,11 @@ export function describeItemExceptions({sheet}: SampleExamination, item: TickShe
 export function describeSampleChecks(examination: SampleExamination, t: Translate): string[] {
   const {sample, sheet} = examination
   return sheet.checks.map((check, at) => {
-    const count = (mark: string | null) => sample.items.filter((item) => getItemTick(sheet, item).marks[at] === mark).length
+    const count = (mark: string | null) =>
+      sample.items.filter((item) => getItemTick(sheet, item).marks[at] === mark).length
     const n = count('pass') + count('fail')
-    const bound = sample.kind === 'random' && n > 0 && count(null) === 0 && projectItemFailures(examination, n, count('fail'))
+    const bound =
+      sample.kind === 'random' && n > 0 && count(null) === 0 && projectItemFailures(examination, n, count('fail'))
     const counts = ['pass', 'fail', 'na', null]
       .filter((mark) => count(mark) > 0)
       .map((mark) => `${t(`sampling.mark.${mark ?? 'open'}`)} ${count(mark)}`)
@@ -55,7 +57,10 @@ export function describeSampleChecks(examination: SampleExamination, t: Translat
 }
 
 /** Returns the placeholder values for messages about a sample's evaluation. */
-export const evaluationMessageValues = ({sample, sheet}: SampleExamination, {total, found, projected, upper}: SampleEvaluation) => ({
+export const evaluationMessageValues = (
+  {sample, sheet}: SampleExamination,
+  {total, found, projected, upper}: SampleEvaluation,
+) => ({
   n: sample.items.length,
   confidence: sheet.confidence,
   total: Math.round(total),
@@ -68,7 +73,11 @@ export const evaluationMessageValues = ({sample, sheet}: SampleExamination, {tot
   tolerablePercent: sheet.tolerable,
 })
 
-export function describeSampleConclusion(examination: SampleExamination, evaluation: SampleEvaluation, t: Translate): string[] {
+export function describeSampleConclusion(
+  examination: SampleExamination,
+  evaluation: SampleEvaluation,
+  t: Translate,
+): string[] {
   const {sample, sheet} = examination
   const {unit, basis, found, upper, understated, verdict} = evaluation
   const values = evaluationMessageValues(examination, evaluation)
@@ -87,7 +96,11 @@ export function describeSampleConclusion(examination: SampleExamination, evaluat
   ].filter((line) => typeof line === 'string')
 }
 
-export function describeSamplingMethod({sample, sheet}: SampleExamination, evaluation: SampleEvaluation | null, t: Translate): string[] {
+export function describeSamplingMethod(
+  {sample, sheet}: SampleExamination,
+  evaluation: SampleEvaluation | null,
+  t: Translate,
+): string[] {
   const {confidence, tolerable} = sheet
   const {plan} = sample
   const isChanged = plan && (plan.confidence !== confidence || plan.tolerable !== tolerable)

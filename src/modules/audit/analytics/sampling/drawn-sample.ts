@@ -1,15 +1,23 @@
 // Converts a working paper's samples to a common format, whether they were drawn in the working paper or from a ledger.
 import type {Ability, Reader, Translate} from '#core'
 import {formatSampleSummary} from '../../fieldwork/paper/paper-signature.page.ts'
-import {type Sample, parseStoredSample} from '../../fieldwork/paper/sample.ts'
+import {parseStoredSample, type Sample} from '../../fieldwork/paper/sample.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedResults} from '../../fieldwork/paper/working-paper.ts'
 import {isSample, type SampleKind} from '../analysis/analysis.ts'
 import {getLedgerShape} from '../analysis/book.store.ts'
 import {amountField} from '../analysis/book.ts'
-import {type Locale, type LedgerWithResult, loadLedgerRowsByLine} from '../analysis/hits.page.ts'
+import {type LedgerWithResult, type Locale, loadLedgerRowsByLine} from '../analysis/hits.page.ts'
 import {ledgerResultsByIds} from '../analysis/result.store.ts'
-import {parseAnalysisQuery, describeResultCoverage, parseStoredHits, formatAnalysisName, formatResultRemarks, describeAnalysis, parseResultSummary} from '../analysis/result.ts'
+import {
+  describeAnalysis,
+  describeResultCoverage,
+  formatAnalysisName,
+  formatResultRemarks,
+  parseAnalysisQuery,
+  parseResultSummary,
+  parseStoredHits,
+} from '../analysis/result.ts'
 import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {type DrawnSample, ownSampleKey} from './tick-sheet.ts'
@@ -33,7 +41,10 @@ const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
   title: formatSampleSummary(sample, t),
   ledgerId: null,
   kind: 'random',
-  description: [formatSampleSummary(sample, t), ...(sample.source ? [t('paper.sample.from', {source: sample.source})] : [])],
+  description: [
+    formatSampleSummary(sample, t),
+    ...(sample.source ? [t('paper.sample.from', {source: sample.source})] : []),
+  ],
   omitted: 0,
   plan: sample.plan,
   headings: [t('paper.sample.number'), ...(sample.lines ? [t('paper.sample.item')] : [])],
@@ -48,7 +59,12 @@ const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
   strata: [{count: sample.count, amount: null}],
 })
 
-async function fromLedger(db: Reader, read: LedgerWithResult, kind: SampleKind, {lang, t}: Locale): Promise<DrawnSample> {
+async function fromLedger(
+  db: Reader,
+  read: LedgerWithResult,
+  kind: SampleKind,
+  {lang, t}: Locale,
+): Promise<DrawnSample> {
   const {ledger, result} = read
   const query = parseAnalysisQuery(result)
   const {confidence, tolerable, expected = 0} = query.parameters
@@ -70,7 +86,11 @@ async function fromLedger(db: Reader, read: LedgerWithResult, kind: SampleKind, 
     title: `${formatAnalysisName(kind, t)} · ${ledger.title}`,
     ledgerId: ledger.id,
     kind,
-    description: [`${ledger.title}: ${describeAnalysis(ledger, query, t)}`, coverage.text, ...formatResultRemarks(result, t)],
+    description: [
+      `${ledger.title}: ${describeAnalysis(ledger, query, t)}`,
+      coverage.text,
+      ...formatResultRemarks(result, t),
+    ],
     omitted: coverage.rows - count,
     plan: confidence && tolerable ? {confidence, tolerable, expected} : undefined,
     headings: columns.map(({label}) => label),

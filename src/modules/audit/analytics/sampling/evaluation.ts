@@ -4,14 +4,14 @@
 import {sumCounts} from '#lib'
 import {calculateSamplingPrecision, stringerRate, upperErrorCount, upperErrorRates} from './statistics.ts'
 import {
-  getItemBookValue,
-  type DrawnSample,
-  type SampleExamination,
   calculateItemError,
-  hasFailedCheck,
-  type TickSheetItem,
-  isItemExamined,
+  type DrawnSample,
+  getItemBookValue,
   getItemTick,
+  hasFailedCheck,
+  isItemExamined,
+  type SampleExamination,
+  type TickSheetItem,
 } from './tick-sheet.ts'
 
 /**
@@ -30,7 +30,8 @@ export type SampleEvaluation = {
 }
 type Figures = Omit<SampleEvaluation, 'verdict'>
 
-const applies = ({sheet}: SampleExamination, item: TickSheetItem) => getItemTick(sheet, item).marks.some((mark) => mark !== 'na')
+const applies = ({sheet}: SampleExamination, item: TickSheetItem) =>
+  getItemTick(sheet, item).marks.some((mark) => mark !== 'na')
 
 /**
  * Returns whether the sample is evaluated by item count. A sample that favours large amounts supports conclusions only
@@ -62,7 +63,10 @@ export function evaluateSample(examination: SampleExamination): SampleEvaluation
   return {...figures, verdict: determineVerdict(figures, sheet.tolerable)}
 }
 
-function determineVerdict({total, projected, upper, understated}: Figures, tolerable: number): SampleEvaluation['verdict'] {
+function determineVerdict(
+  {total, projected, upper, understated}: Figures,
+  tolerable: number,
+): SampleEvaluation['verdict'] {
   const exceeds = (error: number) => error / total > tolerable / 100 + 1e-15
   if (exceeds(projected)) return 'material'
   if (exceeds(understated?.projected ?? 0)) return 'understated'
@@ -74,7 +78,11 @@ function determineVerdict({total, projected, upper, understated}: Figures, toler
  * Calculates the projected and upper number of failing items, from `found` failures among the `n` applicable items of a
  * random sample.
  */
-export function projectItemFailures({sample: {items, strata}, sheet: {confidence}}: SampleExamination, n: number, found: number) {
+export function projectItemFailures(
+  {sample: {items, strata}, sheet: {confidence}}: SampleExamination,
+  n: number,
+  found: number,
+) {
   const count = sumCounts(strata.map((stratum) => stratum.count))
   const total = (count * n) / items.length
   const figures = {unit: 'items', total, found, projected: (total * found) / n, understated: null} as const
@@ -106,7 +114,10 @@ const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorR
     ? (confidence, n, k) => upperErrorCount(confidence, n, k, all.count) / all.count
     : upperErrorRates.binomial
 
-function project(examination: SampleExamination, errorIn: (item: TickSheetItem) => number): Omit<Figures, 'unit' | 'understated'> {
+function project(
+  examination: SampleExamination,
+  errorIn: (item: TickSheetItem) => number,
+): Omit<Figures, 'unit' | 'understated'> {
   const {sample, sheet} = examination
   const total = bookValueOf(examination)
   const found = sumCounts(sample.items.map(errorIn))

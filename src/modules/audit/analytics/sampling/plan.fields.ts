@@ -39,7 +39,10 @@ export const samplingPlanFields = {
 }
 type PlanInput = Input<typeof samplingPlanFields>
 
-export const samplingCriteriaFields = {confidence: required(samplingPlanFields.confidence), tolerable: required(samplingPlanFields.tolerable)}
+export const samplingCriteriaFields = {
+  confidence: required(samplingPlanFields.confidence),
+  tolerable: required(samplingPlanFields.tolerable),
+}
 
 /** The default values of the sampling forms, in per cent. No regulation prescribes them. */
 export const defaultSamplingPlan: SamplingPlan = {confidence: 95, tolerable: 5, expected: 0}
@@ -61,7 +64,11 @@ export const toSamplingPlan = ({confidence, tolerable, expected}: PlanInput): Sa
  * Calculates the sample size that a sampling plan requires.
  * @throws Refusal invalid at `tolerable` if the size exceeds the maximum
  */
-export function calculatePlannedSampleSize(measure: SamplingMeasure, plan: SamplingPlan | undefined, population: number): number {
+export function calculatePlannedSampleSize(
+  measure: SamplingMeasure,
+  plan: SamplingPlan | undefined,
+  population: number,
+): number {
   const size = plan ? sampleSize(measure, {...plan, population}) : null
   if (size === null || size > maxSampleItems)
     throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSampleItems})

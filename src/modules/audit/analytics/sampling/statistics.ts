@@ -106,7 +106,12 @@ export const upperErrorCount = (confidence: number, n: number, k: number, popula
   bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + epsilon) - 1
 
 /** The Stringer bound, as a share of the book value. Understatements do not lower it. */
-export function stringerRate(confidence: number, n: number, taints: readonly number[], rateOf = upperErrorRates.binomial) {
+export function stringerRate(
+  confidence: number,
+  n: number,
+  taints: readonly number[],
+  rateOf = upperErrorRates.binomial,
+) {
   const largestFirst = [1, ...taints.filter((taint) => taint > 0).sort((a, b) => b - a)]
   const rates = largestFirst.map((_, k) => rateOf(confidence, n, k))
   return sumCounts(largestFirst.map((taint, k) => taint * (rates[k]! - (rates[k - 1] ?? 0))))
@@ -117,7 +122,10 @@ export function stringerRate(confidence: number, n: number, taints: readonly num
  * has an entry for every sampled item, 0 for a correct item. Returns null if a stratum has fewer than two sampled
  * items, and so no standard deviation.
  */
-export function calculateSamplingPrecision(confidence: number, strata: readonly {count: number; errors: readonly number[]}[]) {
+export function calculateSamplingPrecision(
+  confidence: number,
+  strata: readonly {count: number; errors: readonly number[]}[],
+) {
   if (strata.some(({errors}) => errors.length < 2)) return null
   const variances = strata.map(({count, errors}) => {
     const n = errors.length

@@ -9,25 +9,32 @@ import {lockPaperForWriting, updatePaperAsDraft} from '../../fieldwork/paper/wor
 import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
-import {draftFindingCitingPapers} from '../analysis/in-paper.actions.ts'
+import {draftFindingCitingPapers} from '../analysis/attached-results.actions.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {whyUntestable} from '../ledger/ledger.ts'
-import {describeSampleChecks, describeSampleConclusion, describeItemExceptions, formatSampleItem, describeSamplingMethod, formatExaminationProgress} from './conclusion.ts'
+import {
+  describeItemExceptions,
+  describeSampleChecks,
+  describeSampleConclusion,
+  describeSamplingMethod,
+  formatExaminationProgress,
+  formatSampleItem,
+} from './conclusion.ts'
 import {loadPaperSamples} from './drawn-sample.ts'
 import {evaluateSample, findEvaluationObstacle} from './evaluation.ts'
-import {type TickSheetSetupInput, mergeTickInput} from './tick-sheet.fields.ts'
+import {mergeTickInput, type TickSheetSetupInput} from './tick-sheet.fields.ts'
 import {
   type DrawnSample,
-  type SampleExamination,
-  hashTickSheet,
-  type TickSheetItem,
-  isTickSheetConcluded,
-  isSampleException,
   findTickSheet,
-  parseTickSheets,
-  type TickSheet,
   getItemTick,
+  hashTickSheet,
+  isSampleException,
+  isTickSheetConcluded,
+  parseTickSheets,
   replaceTickSheet,
+  type SampleExamination,
+  type TickSheet,
+  type TickSheetItem,
 } from './tick-sheet.ts'
 
 const t = translator('th')
@@ -63,9 +70,16 @@ type SampleInPaper = {paper: {tickSheets: string | null}; samples: readonly Draw
  */
 export const findStartingTickSheet = ({paper, samples, sample}: SampleInPaper) =>
   findTickSheet(paper, sample.key) ??
-  parseTickSheets(paper).findLast(({key}) => samples.some((each) => each.key === key && each.ledgerId === sample.ledgerId))
+  parseTickSheets(paper).findLast(({key}) =>
+    samples.some((each) => each.key === key && each.ledgerId === sample.ledgerId),
+  )
 
-export async function setUpTickSheet(tx: Tx, ref: SheetRef, {changedChecks, ...input}: TickSheetSetupInput, version: number) {
+export async function setUpTickSheet(
+  tx: Tx,
+  ref: SheetRef,
+  {changedChecks, ...input}: TickSheetSetupInput,
+  version: number,
+) {
   const locked = await lockSample(tx, ref, version)
   const {paper, sample, sheet: before} = locked
   const source = findStartingTickSheet(locked)
@@ -81,7 +95,10 @@ export async function setUpTickSheet(tx: Tx, ref: SheetRef, {changedChecks, ...i
   const sheet = {key: sample.key, title: sample.title, concluded: null, finding: null, ...before, ...input, ticks}
   if (before && hashTickSheet(before) === hashTickSheet(sheet)) return
   await updatePaperAsDraft(tx, paper, replaceTickSheet(paper, sheet.key, sheet))
-  workingPapers.tell(tx, paper, 'ticks-set-up', {...(before && {before: setupPayload(before)}), after: setupPayload(sheet)})
+  workingPapers.tell(tx, paper, 'ticks-set-up', {
+    ...(before && {before: setupPayload(before)}),
+    after: setupPayload(sheet),
+  })
 }
 
 const setupPayload = ({title, checks, measure, confidence, tolerable, bookValue}: TickSheet) => ({
@@ -200,7 +217,11 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
   // Normalise the texts as the working paper's form does, so that they still match after that form is saved.
   const texts = {
     result: cleanLines(
-      [...describeSamplingMethod(locked, evaluation, t), ...describeSampleChecks(locked, t), ...exceptionLines(locked)].join('\n'),
+      [
+        ...describeSamplingMethod(locked, evaluation, t),
+        ...describeSampleChecks(locked, t),
+        ...exceptionLines(locked),
+      ].join('\n'),
     ),
     conclusion: cleanLines([...name, ...describeSampleConclusion(locked, evaluation, t)].join('\n')),
   }

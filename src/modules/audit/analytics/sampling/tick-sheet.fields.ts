@@ -1,10 +1,18 @@
 // The form fields of a tick sheet: its setup (which checks are made) and the results for each sampled item.
 import type {Problem} from '#lib'
-import {field, type Input, buildTranslatedOptions, rowField} from '#web'
+import {buildTranslatedOptions, field, type Input, rowField} from '#web'
 import {problemAt, requiredLineList} from '#web/fields'
 import {samplingCriteriaFields} from './plan.fields.ts'
 import {samplingMeasures} from './statistics.ts'
-import {type DrawnSample, type TickSheetItem, type TickMark, tickMarks, type Tick, type TickSheet, getItemTick} from './tick-sheet.ts'
+import {
+  type DrawnSample,
+  getItemTick,
+  type Tick,
+  type TickMark,
+  type TickSheet,
+  type TickSheetItem,
+  tickMarks,
+} from './tick-sheet.ts'
 
 const maxChecks = 12
 
@@ -19,7 +27,11 @@ export type TickSheetSetupInput = Input<typeof tickSheetSetupFields>
 
 export const lacksBookValue = ({strata}: DrawnSample): boolean => strata.some(({amount}) => amount === null)
 
-export function validateTickSheetSetup(input: Partial<TickSheetSetupInput>, sample: DrawnSample, sheet: TickSheet | undefined): Problem[] {
+export function validateTickSheetSetup(
+  input: Partial<TickSheetSetupInput>,
+  sample: DrawnSample,
+  sheet: TickSheet | undefined,
+): Problem[] {
   const {checks = [], changedChecks, measure, bookValue} = input
   const ticks = Object.values(sheet?.ticks ?? {})
   const lost = sheet?.checks.find((check, at) => !checks.includes(check) && ticks.some((tick) => tick.marks[at]))
@@ -50,7 +62,10 @@ export function tickItemFields({checks, measure}: Shape, {place, book}: Pick<Tic
       label: 'sampling.checkOfItem',
       values: {place, check},
       optional: true,
-      options: (t) => [...buildTranslatedOptions(tickMarks, 'sampling.mark', t), {value: '', label: t('sampling.mark.open')}],
+      options: (t) => [
+        ...buildTranslatedOptions(tickMarks, 'sampling.mark', t),
+        {value: '', label: t('sampling.mark.open')},
+      ],
     })
   const amounts = measure === 'attribute' ? [] : book === null ? ['book', 'audited'] : ['audited']
   return Object.fromEntries<field.Field>([

@@ -1,29 +1,37 @@
 // View models of a tick sheet and its conclusion, for the sheet's page, its entry form and its working paper.
 import {type Ability, type Reader, type Translate, translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, textBlock} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
 import {formatBaht} from '#thai'
 import {confirmButton, type FormModel, rowField} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementPaperAccess} from '../../fieldwork/paper/read-paper.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {workingPaperPath, tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
-import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {tickSheetPath, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
+import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import type {Locale} from '../analysis/hits.page.ts'
-import {describeSampleChecks, describeSampleConclusion, evaluationMessageValues, sampleItemFacts, formatSampleItem, describeSamplingMethod, formatExaminationProgress} from './conclusion.ts'
+import {
+  describeSampleChecks,
+  describeSampleConclusion,
+  describeSamplingMethod,
+  evaluationMessageValues,
+  formatExaminationProgress,
+  formatSampleItem,
+  sampleItemFacts,
+} from './conclusion.ts'
 import {loadPaperSamples} from './drawn-sample.ts'
-import {type SampleEvaluation, evaluateSample, findEvaluationObstacle} from './evaluation.ts'
+import {evaluateSample, findEvaluationObstacle, type SampleEvaluation} from './evaluation.ts'
 import {tickItemFields} from './tick-sheet.fields.ts'
 import {
+  findTickSheet,
   getItemBookValue,
-  type SampleExamination,
+  getItemTick,
   hashTickSheet,
-  type TickSheetItem,
-  isTickSheetConcluded,
   isItemExamined,
   isSampleException,
   isSheetConclusionOutdated,
-  findTickSheet,
-  getItemTick,
+  isTickSheetConcluded,
+  type SampleExamination,
+  type TickSheetItem,
 } from './tick-sheet.ts'
 
 type PaperContext = EngagementPaperAccess & {paper: WorkingPaperTable}
@@ -42,7 +50,9 @@ const amountHeadings = ({sheet}: SampleExamination, t: Translate) =>
 function itemRow(examination: SampleExamination, item: TickSheetItem, t: Translate) {
   const {sample, sheet} = examination
   const {marks, audited, note} = getItemTick(sheet, item)
-  const amounts = [getItemBookValue(sheet, item), audited].map((amount) => (amount === null ? null : formatBaht(amount)))
+  const amounts = [getItemBookValue(sheet, item), audited].map((amount) =>
+    amount === null ? null : formatBaht(amount),
+  )
   return {
     place: item.place,
     number: item.number,
@@ -71,7 +81,11 @@ function buildEvaluationTiles(examination: SampleExamination, evaluation: Sample
     }))
 }
 
-export function tickSheetPage(read: PaperContext & SampleExamination, finding: {id: string; number: number} | null, t: Translate) {
+export function tickSheetPage(
+  read: PaperContext & SampleExamination,
+  finding: {id: string; number: number} | null,
+  t: Translate,
+) {
   const {engagement, paper, sample, sheet, writes} = read
   const path = tickSheetPath(paper, sheet.key)
   const evaluation = evaluateSample(read)
@@ -105,7 +119,9 @@ export function tickSheetPage(read: PaperContext & SampleExamination, finding: {
     ],
     evaluation,
     tiles: evaluation ? buildEvaluationTiles(read, evaluation, t) : [],
-    conclusion: evaluation ? describeSampleConclusion(read, evaluation, t) : [t(`sampling.obstacle.${findEvaluationObstacle(read)}`)],
+    conclusion: evaluation
+      ? describeSampleConclusion(read, evaluation, t)
+      : [t(`sampling.obstacle.${findEvaluationObstacle(read)}`)],
     advice:
       writes && evaluation?.verdict === 'inconclusive'
         ? t(`sampling.extend.${sample.ledgerId ? 'ledger' : 'own'}`)
@@ -117,7 +133,9 @@ export function tickSheetPage(read: PaperContext & SampleExamination, finding: {
     items: sample.items.map((item) => ({...itemRow(read, item, t), href: tickFrom(item)})),
     tick: next ? tickFrom(next) : null,
     conclude: writes && evaluation && !concluded ? button('conclusion') : null,
-    inPaper: concluded ? {href: workingPaperPath(paper), label: t('sampling.inPaper', {reference: paper.reference})} : null,
+    inPaper: concluded
+      ? {href: workingPaperPath(paper), label: t('sampling.inPaper', {reference: paper.reference})}
+      : null,
     draftFinding: drafts && sample.items.some((item) => isSampleException(sheet, item)) ? button('finding') : null,
     finding: finding && {href: findingPath(finding.id), label: t('analysis.finding.made', {number: finding.number})},
     workbook: `${path}/sheet.xlsx`,
@@ -130,7 +148,12 @@ export function tickSheetPage(read: PaperContext & SampleExamination, finding: {
 }
 
 /** Groups the form's fields by sampled item. The labels omit the item, because the group's heading names it. */
-export const groupTickFieldsByItem = ({sample, sheet}: SampleExamination, items: readonly TickSheetItem[], form: FormModel, t: Translate) =>
+export const groupTickFieldsByItem = (
+  {sample, sheet}: SampleExamination,
+  items: readonly TickSheetItem[],
+  form: FormModel,
+  t: Translate,
+) =>
   items.map((item) => ({
     place: item.place,
     isInFull: item.stratum === null,
@@ -142,7 +165,11 @@ export const groupTickFieldsByItem = ({sample, sheet}: SampleExamination, items:
     })),
   }))
 
-export async function loadTickSheetSummaries(db: Reader, {paper, writes}: PaperContext, reader: Locale & {ability: Ability}) {
+export async function loadTickSheetSummaries(
+  db: Reader,
+  {paper, writes}: PaperContext,
+  reader: Locale & {ability: Ability},
+) {
   const {ability, t} = reader
   return (await loadPaperSamples(db, ability, paper, reader)).flatMap((sample) => {
     const sheet = findTickSheet(paper, sample.key)
@@ -162,7 +189,11 @@ export async function loadTickSheetSummaries(db: Reader, {paper, writes}: PaperC
  * Builds the printed tick sheets of a working paper. Unanswered checks are left blank, so that the printout can be
  * filled in on site.
  */
-export async function buildTickSheetPrintBlocks(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
+export async function buildTickSheetPrintBlocks(
+  db: Reader,
+  ability: Ability,
+  paper: WorkingPaperTable,
+): Promise<DocumentBlock[]> {
   const t = translator('th')
   return (await loadPaperSamples(db, ability, paper, {lang: 'th', t})).flatMap((sample): DocumentBlock[] => {
     const sheet = findTickSheet(paper, sample.key)

@@ -1,12 +1,22 @@
 import {type Deps, recordReadAccess, type Translate, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type ImportParameters, buildImportFormOptions, tableUploadField} from '#services/imports'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
+import {buildImportFormOptions, type ImportParameters, tableUploadField} from '#services/imports'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  parseQueryParams,
+  type Routes,
+  rowField,
+  sendWorkbook,
+  show,
+  translatorFor,
+} from '#web'
 import {crumbsToPaper, paperRoute} from '../../fieldwork/paper/paper-route.ts'
-import {loadPaperWithEngagement, assertCanEditPapers} from '../../fieldwork/paper/read-paper.ts'
+import {assertCanEditPapers, loadPaperWithEngagement} from '../../fieldwork/paper/read-paper.ts'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
-import {workingPaperPath, tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
+import {tickSheetPath, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {formatExaminationProgress} from './conclusion.ts'
 import {loadPaperSamples} from './drawn-sample.ts'
@@ -14,16 +24,23 @@ import {defaultSamplingPlan} from './plan.fields.ts'
 import {
   concludeTickSheet,
   draftFindingFromTickSheet,
+  findStartingTickSheet,
   loadTickSheetFinding,
   lockTickSheet,
   removeTickSheet,
   saveTicks,
   setUpTickSheet,
-  findStartingTickSheet,
 } from './tick-sheet.actions.ts'
-import {validateTickSheetSetup, tickItemRows, lacksBookValue, pickSubmittedValues, tickSheetSetupFields, tickFormValues} from './tick-sheet.fields.ts'
+import {
+  lacksBookValue,
+  pickSubmittedValues,
+  tickFormValues,
+  tickItemRows,
+  tickSheetSetupFields,
+  validateTickSheetSetup,
+} from './tick-sheet.fields.ts'
 import {groupTickFieldsByItem, tickSheetPage} from './tick-sheet.page.ts'
-import {isItemExamined, findTickSheet} from './tick-sheet.ts'
+import {findTickSheet, isItemExamined} from './tick-sheet.ts'
 import {writeTickSheetWorkbook} from './tick-workbook.ts'
 
 const sheetRoute = `${paperRoute}/ticks/:sampleId`
@@ -83,7 +100,12 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const page = await shown.page()
       const hasAmounts = read.sheet.measure === 'monetary'
-      return {...page, hasAmounts, progress: formatExaminationProgress(read, t), items: groupTickFieldsByItem(read, read.items, page.form, t)}
+      return {
+        ...page,
+        hasAmounts,
+        progress: formatExaminationProgress(read, t),
+        items: groupTickFieldsByItem(read, read.items, page.form, t),
+      }
     },
     run: async (tx, {ref}, {items}, {version, ctx}) =>
       saveTicks(tx, await lockTickSheet(tx, ref, version), pickSubmittedValues(items, ctx.state.body)),

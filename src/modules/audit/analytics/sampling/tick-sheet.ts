@@ -73,7 +73,8 @@ type WithSheets = Pick<WorkingPaperTable, 'tickSheets'>
 
 export const parseTickSheets = ({tickSheets}: WithSheets): TickSheet[] => readJson<TickSheet[]>(tickSheets ?? '[]')
 
-export const findTickSheet = (paper: WithSheets, key: string) => parseTickSheets(paper).find((sheet) => sheet.key === key)
+export const findTickSheet = (paper: WithSheets, key: string) =>
+  parseTickSheets(paper).find((sheet) => sheet.key === key)
 
 /**
  * Returns the working paper's `tickSheets` column with the sheet under `key` replaced, or removed if `sheet` is null.
@@ -93,12 +94,14 @@ export const hashTickSheet = ({title, checks, measure, confidence, tolerable, bo
 export const isTickSheetConcluded = (sheet: TickSheet): boolean => sheet.concluded?.sha256 === hashTickSheet(sheet)
 
 /** Whether the tick sheet has changed since its conclusion was written into the working paper. */
-export const isSheetConclusionOutdated = (sheet: TickSheet): boolean => sheet.concluded !== null && !isTickSheetConcluded(sheet)
+export const isSheetConclusionOutdated = (sheet: TickSheet): boolean =>
+  sheet.concluded !== null && !isTickSheetConcluded(sheet)
 
 export const getItemTick = ({ticks, checks}: TickSheet, {number}: TickSheetItem): Tick =>
   ticks[number] ?? {marks: checks.map(() => null), book: null, audited: null, note: null}
 
-export const getItemBookValue = (sheet: TickSheet, item: TickSheetItem): number | null => item.book ?? getItemTick(sheet, item).book
+export const getItemBookValue = (sheet: TickSheet, item: TickSheetItem): number | null =>
+  item.book ?? getItemTick(sheet, item).book
 
 /**
  * Calculates an item's error: the book amount minus the audited amount. Returns null while either amount is missing.
@@ -113,7 +116,8 @@ export function calculateItemError(sheet: TickSheet, item: TickSheetItem): numbe
 export const isItemExamined = (sheet: TickSheet, item: TickSheetItem): boolean =>
   !getItemTick(sheet, item).marks.includes(null) && calculateItemError(sheet, item) !== null
 
-export const hasFailedCheck = (sheet: TickSheet, item: TickSheetItem): boolean => getItemTick(sheet, item).marks.includes('fail')
+export const hasFailedCheck = (sheet: TickSheet, item: TickSheetItem): boolean =>
+  getItemTick(sheet, item).marks.includes('fail')
 
 export const isSampleException = (sheet: TickSheet, item: TickSheetItem): boolean =>
   hasFailedCheck(sheet, item) || Boolean(calculateItemError(sheet, item))

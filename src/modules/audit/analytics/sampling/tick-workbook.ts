@@ -5,15 +5,24 @@ import {type Caller, can, type Deps, translator} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import type {Column, TableRow} from '#lib/tables'
-import {type ImportParameters, type ImportHandler, readAllRowsOrReject} from '#services/imports'
+import {type ImportHandler, type ImportParameters, readAllRowsOrReject} from '#services/imports'
 import {field, parseFields} from '#web'
 import {optionalText} from '#web/fields'
 import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
 import {visibleWorkingPaper} from '../../fieldwork/paper/working-paper.store.ts'
 import {tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
 import {lockTickSheet, saveTicks} from './tick-sheet.actions.ts'
-import {checkFieldName, tickItemFields, tickFormValues} from './tick-sheet.fields.ts'
-import {getItemBookValue, type SampleExamination, type TickSheetItem, type TickMark, tickMarks, findTickSheet, type TickSheet, getItemTick} from './tick-sheet.ts'
+import {checkFieldName, tickFormValues, tickItemFields} from './tick-sheet.fields.ts'
+import {
+  findTickSheet,
+  getItemBookValue,
+  getItemTick,
+  type SampleExamination,
+  type TickMark,
+  type TickSheet,
+  type TickSheetItem,
+  tickMarks,
+} from './tick-sheet.ts'
 
 const t = translator('th')
 

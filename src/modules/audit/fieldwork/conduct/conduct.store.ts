@@ -6,7 +6,7 @@ import {pluckIds} from '#lib'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestResponseSubquery} from '../../follow-up/finding/answer/answer.store.ts'
 import {followUpNotWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {loadAuditorBatchAsOf, auditUnits, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
+import {auditUnits, loadAuditorBatchAsOf, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
 import {type FactsAtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
 
 /** Loads all charters that were ever approved, and the dates of their reviews. */

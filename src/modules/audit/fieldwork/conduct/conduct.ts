@@ -2,7 +2,7 @@
 import type {Day} from '#thai'
 import {findingStatusOnDate} from '../../follow-up/finding/rule-subject/rule-subject.store.ts'
 import type {FactsAtReport} from '../engagement/at-report.ts'
-import type {ConductRows, ConductEngagementRow, ConductFindingRow} from './conduct.store.ts'
+import type {ConductEngagementRow, ConductFindingRow, ConductRows} from './conduct.store.ts'
 
 /** An engagement with the compliance facts that were frozen when its report was submitted. */
 type ReportedEngagement = ConductEngagementRow & {report: FactsAtReport}
@@ -43,7 +43,11 @@ export type {ConductRows}
 
 const consulting = 'consulting'
 
-export function buildAuditUnitConduct({engagements, findings, looks, ...rows}: ConductRows, from: Day, day: Day): AuditUnitConduct {
+export function buildAuditUnitConduct(
+  {engagements, findings, looks, ...rows}: ConductRows,
+  from: Day,
+  day: Day,
+): AuditUnitConduct {
   const within = (on: Day | null): on is Day => on !== null && from <= on && on <= day
   const alive = engagements.filter(
     ({kind, cancelledOn}) => kind !== consulting && (cancelledOn === null || cancelledOn > day),
@@ -74,7 +78,11 @@ export function buildAuditUnitConduct({engagements, findings, looks, ...rows}: C
   }
 }
 
-function withStatusOn(finding: ConductFindingRow, followUps: Parameters<typeof findingStatusOnDate>[1], day: Day): FindingWithStatus {
+function withStatusOn(
+  finding: ConductFindingRow,
+  followUps: Parameters<typeof findingStatusOnDate>[1],
+  day: Day,
+): FindingWithStatus {
   const then = findingStatusOnDate(finding, followUps, day)
   return {
     ...finding,

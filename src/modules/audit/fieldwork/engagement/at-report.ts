@@ -4,7 +4,7 @@
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
-import {countAuditorsWithinLookBack, type Impairment, countUndisclosedImpairments} from '../team/impairment.ts'
+import {countAuditorsWithinLookBack, countUndisclosedImpairments, type Impairment} from '../team/impairment.ts'
 import type {EngagementTable, WorkingPaperTable} from './tables.ts'
 
 const atReportSchema = z.object({
@@ -41,7 +41,13 @@ export type FactsAtReportInput = {
  * Calculates an engagement's compliance facts from its current records. Only impairments that bar an auditor need
  * disclosure. In a consulting engagement, the advice counts as the conclusion.
  */
-export const calculateFactsAtReport = ({engagement, objectives, papers, impairments, disclosed}: FactsAtReportInput): FactsAtReport => ({
+export const calculateFactsAtReport = ({
+  engagement,
+  objectives,
+  papers,
+  impairments,
+  disclosed,
+}: FactsAtReportInput): FactsAtReport => ({
   workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length,
   workingPapersSelfReviewed: disclosed ? 0 : papers.filter(isSelfReviewed).length,
   auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
@@ -58,7 +64,10 @@ export const isSelfReviewed = ({preparerId, reviewerId}: FactsAtReportInput['pap
  * Calculates the compliance facts for a report recorded from paper. Only facts about the team, and about any working
  * papers entered in Mukda, are known.
  */
-export const calculatePaperReportFacts = ({papers, impairments}: Pick<FactsAtReportInput, 'papers' | 'impairments'>) => ({
+export const calculatePaperReportFacts = ({
+  papers,
+  impairments,
+}: Pick<FactsAtReportInput, 'papers' | 'impairments'>) => ({
   onPaper: true,
   auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
   impairmentsUndisclosed: countUndisclosedImpairments({impairments}),

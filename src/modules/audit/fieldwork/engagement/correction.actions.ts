@@ -23,9 +23,9 @@ import {recordEngagementStep} from './engagement.actions.ts'
 import type {EngagementCorrectionInput} from './engagement.fields.ts'
 import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
-import {compareNotifiedDates} from './new-days.paper.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
+import {compareNotifiedDates} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -74,7 +74,12 @@ function validateStepDates(row: EngagementTable, next: EngagementTable, today: D
   })
 }
 
-function validateResponseDates(row: EngagementTable, next: EngagementTable, issued: FindingTable[], today: Day): Problem[] {
+function validateResponseDates(
+  row: EngagementTable,
+  next: EngagementTable,
+  issued: FindingTable[],
+  today: Day,
+): Problem[] {
   const {draftIssuedOn, responseDueOn} = next
   if (draftIssuedOn === null || responseDueOn === null) return []
   const problems: Problem[] = []

@@ -19,7 +19,9 @@ export const dateColumnByState = {
 
 /** Derives an engagement's status from the step dates that are filled in. */
 export const deriveStateFromDates = (row: EngagementTable): EngagementState =>
-  engagementStateSequence(row).findLast((state) => state !== 'planned' && state !== 'cancelled' && row[dateColumnByState[state]]) ?? 'planned'
+  engagementStateSequence(row).findLast(
+    (state) => state !== 'planned' && state !== 'cancelled' && row[dateColumnByState[state]],
+  ) ?? 'planned'
 
 /**
  * The columns cleared when the notice is withdrawn. A signed work programme takes effect with the notice, so its

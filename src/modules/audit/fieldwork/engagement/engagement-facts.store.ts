@@ -2,7 +2,7 @@
 // those for the impairments of each team whose report is not yet submitted.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type RecordBatch, type Database, type Reader, type RecordedEvent, readInBatches} from '#core'
+import {type Database, type Reader, type RecordBatch, type RecordedEvent, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {isAfterLastServiceDay} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
@@ -10,7 +10,7 @@ import {listEngagementReferrals} from '../../follow-up/referral/referral.store.t
 import type {Referral} from '../../follow-up/referral/referral.ts'
 import {loadAuditorsLastDays} from '../team/departure.store.ts'
 import {listImpairments} from '../team/impairment.store.ts'
-import {type FactsAtReport, calculateFactsAtReport, readAtReport} from './at-report.ts'
+import {calculateFactsAtReport, type FactsAtReport, readAtReport} from './at-report.ts'
 import type {SeriousFinding} from './serious-finding.ts'
 import type {EngagementTable} from './tables.ts'
 

@@ -47,7 +47,10 @@ export const selectEngagementSignOffs = (db: Reader, engagementId: string): Prom
   db.selectFrom('signOff').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
 /** Lists an engagement's findings in order of number, each with the agency's response and any proposed amendment. */
-export const selectEngagementFindings = (db: Reader, engagementId: string): Promise<(FindingTable & FindingResponseSummary)[]> =>
+export const selectEngagementFindings = (
+  db: Reader,
+  engagementId: string,
+): Promise<(FindingTable & FindingResponseSummary)[]> =>
   db
     .selectFrom('finding')
     .selectAll()
@@ -101,8 +104,14 @@ export type EngagementDetailRow = {
  * Loads an engagement's objectives, team, schedule, peer reviewers, steps, document requests, meetings, distribution
  * list, hours, reports and approval requests in one query. Officials appear under the names they had on `doneOn`.
  */
-export async function selectEngagementDetails(db: Reader, engagementId: string, doneOn: string | null): Promise<EngagementDetailRow[]> {
-  const {rows} = await sql<EngagementDetailRow & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>>`
+export async function selectEngagementDetails(
+  db: Reader,
+  engagementId: string,
+  doneOn: string | null,
+): Promise<EngagementDetailRow[]> {
+  const {rows} = await sql<
+    EngagementDetailRow & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>
+  >`
     ${sql.join(
       unionBranches.map(({kind, from, columns}) => {
         const of = (name: ColumnName) => sql.raw(columns[name] ?? 'null')

@@ -4,8 +4,13 @@ import type {ListSource} from '#services/lists'
 import type {PageReader} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {engagementBadge} from './engagement.page.ts'
-import {listCarriedOverEngagements, type EngagementFilter, type ListedEngagement, listEngagements} from './engagement-list.store.ts'
-import {engagementsPageSize, engagementStates} from './engagements.page.ts'
+import {
+  type EngagementFilter,
+  type ListedEngagement,
+  listCarriedOverEngagements,
+  listEngagements,
+} from './engagement-list.store.ts'
+import {engagementStates, engagementsPageSize} from './engagements.page.ts'
 
 type Row = ListedEngagement & {carriedFrom?: number}
 

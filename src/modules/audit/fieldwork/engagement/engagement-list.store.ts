@@ -3,14 +3,14 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  runConcatenatedQuery,
-  listPermissionBranches,
-  forceIndexHint,
+  buildConcatenatedQuery,
   cachedConcatenatedQuery,
+  forceIndexHint,
   isDatabaseServer,
+  listPermissionBranches,
   type Reader,
   rawQuery,
-  buildConcatenatedQuery,
+  runConcatenatedQuery,
   visible,
 } from '#core'
 import {createObjectCache} from '#lib'
@@ -68,7 +68,9 @@ const placeholders = (values: readonly string[]) => values.map(() => '?').join('
 const accessConditionCache = createObjectCache<Ability, AccessCondition>(20)
 
 const getAccessCondition = (db: Reader, ability: Ability, units: readonly string[]): AccessCondition =>
-  accessConditionCache(ability, `${isDatabaseServer(db)} ${units.join()}`, () => buildAccessCondition(db, ability, units))
+  accessConditionCache(ability, `${isDatabaseServer(db)} ${units.join()}`, () =>
+    buildAccessCondition(db, ability, units),
+  )
 
 /**
  * Builds the SQL condition for the engagements of the user's units and those that the user reviews as a peer.

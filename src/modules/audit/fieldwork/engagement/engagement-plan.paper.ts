@@ -2,7 +2,14 @@
 // Thai.
 
 import {type Deps, translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, loadOfficeNames, toBlockViews} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  loadOfficeNames,
+  numericCell,
+  toBlockViews,
+} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
@@ -10,10 +17,10 @@ import {matrixBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {findProgrammeApproval} from '../programme/programme.ts'
-import type {EngagementWithFile} from '../programme/programme-reading.ts'
-import {programmeSignOffs, findProgrammeSubmission} from '../programme/programme-review.ts'
+import type {EngagementWithFile} from '../programme/programme-loaders.ts'
+import {findProgrammeSubmission, programmeSignOffs} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
-import {type EngagementFile, compareLeadFirst, listMembershipsBegunBy} from './read-engagement.ts'
+import {compareLeadFirst, type EngagementFile, listMembershipsBegunBy} from './read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from './tables.ts'
 
 const t = translator('th')
@@ -176,7 +183,13 @@ function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: Engagem
       numericCell(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0) || '-')),
     ]
   })
-  return [{kind: 'table', head: [documentCell('ชื่อ'), documentCell('หน้าที่'), documentCell('ระยะเวลา'), numericCell('คนวัน')], rows}]
+  return [
+    {
+      kind: 'table',
+      head: [documentCell('ชื่อ'), documentCell('หน้าที่'), documentCell('ระยะเวลา'), numericCell('คนวัน')],
+      rows,
+    },
+  ]
 }
 
 function programmeBlocks({engagement, procedures, small, papers}: EngagementFile): DocumentBlock[] {
@@ -188,7 +201,8 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementFile
   function assigneeOf({id, officialId, dueOn}: AuditProcedureTable) {
     const {whoName, toDay} = small.member.findLast(({who}) => who === officialId) ?? {}
     const workEnds = engagement.fieldworkEndedOn ?? dueOn
-    const isStillAssigned = !toDay || (workEnds && workEnds <= toDay) || papers.some(({procedureId}) => procedureId === id)
+    const isStillAssigned =
+      !toDay || (workEnds && workEnds <= toDay) || papers.some(({procedureId}) => procedureId === id)
     return (isStillAssigned && whoName) || '-'
   }
   return [

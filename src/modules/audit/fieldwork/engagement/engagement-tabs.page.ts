@@ -1,6 +1,6 @@
 // The tabs of an engagement. Three are panels of its own page; the others are pages, which show the same bar.
 import type {PageReader} from '#web'
-import {canInspectFindings} from '../team/inspected.ts'
+import {canInspectFindings} from '../team/finding-access.ts'
 import {engagementPath, isConsulting} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 

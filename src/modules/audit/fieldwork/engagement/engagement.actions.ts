@@ -4,10 +4,16 @@ import {type Day, fiscalYearOf} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {auditUnits} from '../../planning/auditor/auditor.store.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {listEngagementsByLineage, isAuditDropped} from '../../planning/plan/carry-over.store.ts'
+import {isAuditDropped, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import {requireTeamMember} from '../team/team.ts'
 import type {ConsultingAgreementInput, EngagementPlanInput, SpecialEngagement} from './engagement.fields.ts'
-import {engagementSteps, engagements, nextEngagementNumber, engagementObjectives, listEngagementObjectives} from './engagement.store.ts'
+import {
+  engagementObjectives,
+  engagementSteps,
+  engagements,
+  listEngagementObjectives,
+  nextEngagementNumber,
+} from './engagement.store.ts'
 import {isEngagementOver} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -32,7 +38,11 @@ export async function lockOpenEngagement(
  * Locks an open engagement for work by a team member or the chief audit executive.
  * @throws Refusal forbidden: the actor is neither
  */
-export async function lockEngagementForTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
+export async function lockEngagementForTeam(
+  tx: Tx,
+  id: string,
+  version: number | null = null,
+): Promise<EngagementTable> {
   const row = await lockOpenEngagement(tx, id, 'work', version)
   await requireTeamMember(tx, row)
   return row
@@ -47,8 +57,13 @@ async function createEngagement(tx: Tx, opened: Omit<NewRow<'engagement'>, 'numb
   return id
 }
 
-export const recordEngagementStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
-  engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
+export const recordEngagementStep = (
+  tx: Tx,
+  engagementId: string,
+  state: EngagementState,
+  onDay: Day,
+  note: string | null,
+) => engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
 /**
  * @throws Refusal conflict: the plan item already has an engagement in any year, or the governor has dropped the item
@@ -100,7 +115,11 @@ export async function planEngagement(tx: Tx, id: string, {version, ...input}: En
 }
 
 /** Records who requested a consulting engagement, and the agreed scope. */
-export async function recordConsultingAgreement(tx: Tx, id: string, {version, ...input}: ConsultingAgreementInput): Promise<void> {
+export async function recordConsultingAgreement(
+  tx: Tx,
+  id: string,
+  {version, ...input}: ConsultingAgreementInput,
+): Promise<void> {
   const row = await lockEngagementForTeam(tx, id, version)
   if (input.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
   await engagements.change(tx, row, input, 'advice-agreed')
@@ -143,5 +162,6 @@ export async function changeObjective(
 export const objectiveWithdrawal = engagementObjectives.withdrawal({
   parent: lockEngagementForTeam,
   version: 'none',
-  apply: (tx, objective, _, {parent: {unitId}}) => engagementObjectives.remove(tx, objective, 'objective-removed', {unitId}),
+  apply: (tx, objective, _, {parent: {unitId}}) =>
+    engagementObjectives.remove(tx, objective, 'objective-removed', {unitId}),
 })

@@ -15,7 +15,9 @@ export const specialEngagementFields = {
   specialDueOn: field.plannedDay({label: 'engagement.fact.specialDueOn', optional: true}),
   personDays: field.integer(1, 2000, {label: 'audit.planForm.item.personDays'}),
 }
-export type SpecialEngagement = Omit<Input<typeof specialEngagementFields>, 'specialDueOn'> & {specialDueOn?: string | null}
+export type SpecialEngagement = Omit<Input<typeof specialEngagementFields>, 'specialDueOn'> & {
+  specialDueOn?: string | null
+}
 
 const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
   field.textarea(8000, {

@@ -1,6 +1,6 @@
 import {type Action, can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
 import type {ApprovalRef} from '../../paper-refs.ts'
@@ -8,8 +8,15 @@ import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementCorrectionMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
-import {engagementPath, engagementsPath, isConsulting, isEngagementOver, nextEngagementState, engagementStateSequence} from './engagement.ts'
-import {buildEngagementSectionLinks} from './engagement-rooms.page.ts'
+import {
+  engagementPath,
+  engagementStateSequence,
+  engagementsPath,
+  isConsulting,
+  isEngagementOver,
+  nextEngagementState,
+} from './engagement.ts'
+import {buildEngagementSectionLinks} from './engagement-sections.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
 import {listEngagementBlockers, mayReportFromPaper} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
@@ -43,8 +50,10 @@ export const engagementBadge = ({state}: Pick<EngagementTable, 'state'>, t: Tran
   label: t(`engagement.state.${state}`),
 })
 
-export const formatEngagementNumber = ({number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>, t: Translate): string =>
-  t('engagement.numbered', {number, year: fiscalYear})
+export const formatEngagementNumber = (
+  {number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>,
+  t: Translate,
+): string => t('engagement.numbered', {number, year: fiscalYear})
 
 /** For each status, the path suffix of the form that moves an engagement into that status. */
 const formPathByState: Partial<Record<EngagementState, string>> = {
@@ -78,7 +87,8 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
-  const may = (action: Action<'Engagement'>) => !isEngagementOver(engagement) && can(ability, action, 'Engagement', engagement)
+  const may = (action: Action<'Engagement'>) =>
+    !isEngagementOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   const prints = [
     ...(nextEngagementState(engagement) === 'notified'
@@ -101,7 +111,9 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
       {label: formatEngagementNumber(engagement, t), href: null},
     ],
     badge: engagementBadge(engagement, t),
-    lead: [formatEngagementNumber(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(' · '),
+    lead: [formatEngagementNumber(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(
+      ' · ',
+    ),
     notices: buildNotices(read, t),
     path: buildProgressSteps(engagement, file, lang, t),
     gate,
@@ -122,7 +134,10 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
     }),
     rooms: buildEngagementSectionLinks(file, reader),
     facts: buildFactRows(engagement, file, lang, t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
+    papers: papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionStateBadge(approvalRequest.state, t),
+    })),
     prints,
     cancel,
     menu: [

@@ -6,43 +6,49 @@ import {
   type Ctx,
   field,
   formGroup,
+  getPageReader,
   idParam,
   linksToOpenWork,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {listAuditableAgencies, agenciesById, agencyOptions, auditUnitIds} from '../../agencies.ts'
+import {agenciesById, agencyOptions, auditUnitIds, listAuditableAgencies} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {loadRequestedEngagement} from '../programme/programme-reading.ts'
+import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
   addObjective,
-  recordConsultingAgreement,
   changeObjective,
   concludeEngagement,
-  recordConsultingAdvice,
   objectiveWithdrawal,
   openPlannedEngagement,
   openSpecialEngagement,
   planEngagement,
+  recordConsultingAdvice,
+  recordConsultingAgreement,
 } from './engagement.actions.ts'
 import {consultingAgreementFields, engagementPlanFields, specialEngagementFields} from './engagement.fields.ts'
 import {engagementPage} from './engagement.page.ts'
-import {type EngagementRow, listEngagementObjectives, findEngagementIncludingDestroyed} from './engagement.store.ts'
+import {type EngagementRow, findEngagementIncludingDestroyed, listEngagementObjectives} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementsSource} from './engagement-list.source.ts'
-import {listCarriedOverEngagements, engagementYears, listEngagements, listUnopenedPlanItems, parseEngagementYears} from './engagement-list.store.ts'
+import {
+  engagementYears,
+  listCarriedOverEngagements,
+  listEngagements,
+  listUnopenedPlanItems,
+  parseEngagementYears,
+} from './engagement-list.store.ts'
 import {engagementFilters, engagementsPage, engagementsPageSize, readEngagementFilter} from './engagements.page.ts'
 import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
-import {isRescheduleLetterDue, rescheduleLetterPath} from './new-days.paper.ts'
 import {listEngagementApprovalRequests, readEngagementFile} from './read-engagement.ts'
+import {isRescheduleLetterDue, rescheduleLetterPath} from './reschedule-letter.paper.ts'
 import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
@@ -70,7 +76,9 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: engagementsPageSize + 1, planning})
   const [first] = rows
   const reader = getPageReader(ctx, deps)
-  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {pageSize: engagementsPageSize})
+  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {
+    pageSize: engagementsPageSize,
+  })
   const read = {
     filter,
     before,
@@ -142,7 +150,9 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     fields: engagementPlanFields,
     suggest: (row, {state}) => suggestScopeFromLastAudit(deps.db, state.caller.ability, row),
     widgets: async (row, _, {state}) =>
-      (await suggestScopeFromLastAudit(deps.db, state.caller.ability, row)) ? {scope: {help: 'engagement.last.scope'}} : {},
+      (await suggestScopeFromLastAudit(deps.db, state.caller.ability, row))
+        ? {scope: {help: 'engagement.last.scope'}}
+        : {},
     run: (tx, {id}, input, {version}) => planEngagement(tx, id, {...input, version}),
   })
   form('conclusion', {
@@ -169,7 +179,9 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   const ofObjective = {
     async load(ctx: Ctx) {
       const engagement = await load(ctx)
-      const objective = (await listEngagementObjectives(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
+      const objective = (await listEngagementObjectives(deps.db, engagement.id)).find(
+        ({id}) => id === ctx.params.objective,
+      )
       if (!objective) throw notFound()
       return {...engagement, objective}
     },
@@ -249,7 +261,8 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const data = {engagement, file, panels: beside, papers: listEngagementApprovalRequests(file), history}
   const page = engagementPage(data, reader)
   const items = [{text: reader.t('engagement.form.newDays.title'), href: rescheduleLetterPath(id)}]
-  const isDue = can(caller.ability, 'lead', 'Engagement', engagement) && (await isRescheduleLetterDue(deps.db, engagement))
+  const isDue =
+    can(caller.ability, 'lead', 'Engagement', engagement) && (await isRescheduleLetterDue(deps.db, engagement))
   const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
   show(ctx, deps, 'audit/engagement/show', {...page, notices: [...page.notices, ...moved]})
 }

@@ -1,4 +1,13 @@
-import {type Ability, cachedQuery, entity, type Reader, canOnMatchingRows, visible, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  canOnMatchingRows,
+  entity,
+  type Reader,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import {engagementPath, stepDateColumns} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'

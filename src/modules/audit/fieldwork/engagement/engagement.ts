@@ -36,7 +36,8 @@ export const isConsulting = ({kind}: Pick<EngagementTable, 'kind'>): boolean => 
  * Returns the id that identifies an engagement's audit across plans: its plan item's lineage id, or its own id if it
  * was opened outside the plan.
  */
-export const engagementLineageId = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string => planItemId ?? id
+export const engagementLineageId = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string =>
+  planItemId ?? id
 
 export const engagementStateSequence = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
   isConsulting(engagement) ? consultingStates : assuranceStates
@@ -60,7 +61,8 @@ export const stepDateColumns = [
 ] as const satisfies readonly (keyof EngagementTable)[]
 
 /** Whether the engagement is closed or cancelled. After that, only the follow-up of its open findings can change. */
-export const isEngagementOver = ({state}: Pick<EngagementTable, 'state'>): boolean => state === 'closed' || state === 'cancelled'
+export const isEngagementOver = ({state}: Pick<EngagementTable, 'state'>): boolean =>
+  state === 'closed' || state === 'cancelled'
 
 /** Whether the engagement is in the given status or a later status. */
 export function hasReachedState(engagement: Pick<EngagementTable, 'kind' | 'state'>, state: EngagementState): boolean {

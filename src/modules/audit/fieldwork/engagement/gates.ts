@@ -26,7 +26,12 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     ...blockUnless(file.small.objective.length > 0, file, 'noObjectives', '#objectives'),
     ...blockUnless((file.engagement.scope ?? '') !== '', file, 'noScope', '#plan'),
     ...teamGate(file, today),
-    ...blockUnless(!hasLead(listTeamOnDate(file.small, today)) || hasLead(visitingTeam(file, today)), file, 'leadLeaves', '/team'),
+    ...blockUnless(
+      !hasLead(listTeamOnDate(file.small, today)) || hasLead(visitingTeam(file, today)),
+      file,
+      'leadLeaves',
+      '/team',
+    ),
   ],
   'programme-approved': (file, today) => {
     const without = file.procedures.filter(({officialId}) => officialId === null).length
@@ -131,7 +136,8 @@ export const isFindingOpenOrDraft = ({state}: Pick<Finding, 'state'>): boolean =
   state === 'draft' || state === 'issued' || state === 'responded' || state === 'in-progress'
 
 /** Whether a draft finding lacks a required part. */
-export const isFindingIncomplete = (finding: Finding): boolean => finding.state === 'draft' && missingFindingParts(finding).length > 0
+export const isFindingIncomplete = (finding: Finding): boolean =>
+  finding.state === 'draft' && missingFindingParts(finding).length > 0
 
 const hasLead = (team: EngagementFile['small']['member']) => team.some(({more}) => more === 'lead')
 

@@ -2,7 +2,15 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {headingBlock, findOfficeHolderName, loadLetterhead, loadOfficeNames, formatOfficePosition, toDocumentView, textBlock} from '#services/approvals'
+import {
+  findOfficeHolderName,
+  formatOfficePosition,
+  headingBlock,
+  loadLetterhead,
+  loadOfficeNames,
+  textBlock,
+  toDocumentView,
+} from '#services/approvals'
 import {type DocumentTemplate, type NamedEntity, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
 import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'

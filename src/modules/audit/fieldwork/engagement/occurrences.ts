@@ -55,7 +55,9 @@ export function engagementOccurrences(
   // A cancellation ends the duty to report, but a report that was already overdue stays a breach.
   if (cancelledOn && fieldworkEndedOn) {
     const wasOverdue = (reportDeadline(fieldworkEndedOn) ?? cancelledOn) < cancelledOn
-    occurrences[reportDeadlineRule] = [{key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed}]
+    occurrences[reportDeadlineRule] = [
+      {key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed},
+    ]
   }
   return occurrences
 }

@@ -14,13 +14,13 @@ import {type Impairment, listImpairments} from '../team/impairment.store.ts'
 import {isActiveOnOrAfter} from '../team/team.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {
+  type EngagementDetailKind,
+  type EngagementDetailRow,
+  selectEngagementDetails,
   selectEngagementFindings,
   selectEngagementPapers,
   selectEngagementProcedures,
-  type EngagementDetailKind,
-  type EngagementDetailRow,
   selectEngagementSignOffs,
-  selectEngagementDetails,
   type WorkingPaperInFile,
 } from './engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.ts'
@@ -90,7 +90,12 @@ export async function readEngagementFile(
  * Cuts off team memberships and schedule slots at each auditor's last day in the unit. Everyone has a retirement date,
  * so a membership is cut only if that day is before the work ends.
  */
-async function truncateAtDeparture(db: Reader, engagement: EngagementTable, small: EngagementFile['small'], today: Day) {
+async function truncateAtDeparture(
+  db: Reader,
+  engagement: EngagementTable,
+  small: EngagementFile['small'],
+  today: Day,
+) {
   const {unitId, fiscalYear, closedOn, cancelledOn} = engagement
   const lastDayOf = await loadLastServiceDayLookup(
     db,
@@ -128,7 +133,8 @@ export const listEngagementApprovalRequests = ({small}: Pick<EngagementFile, 'sm
     closedOn: toDay,
   }))
 
-export const compareLeadFirst = (a: EngagementDetailRow, b: EngagementDetailRow) => Number(b.more === 'lead') - Number(a.more === 'lead')
+export const compareLeadFirst = (a: EngagementDetailRow, b: EngagementDetailRow) =>
+  Number(b.more === 'lead') - Number(a.more === 'lead')
 
 /** The members of the team on a day, the lead first. */
 export const listTeamOnDate = ({member}: Pick<EngagementFile['small'], 'member'>, day: Day): EngagementDetailRow[] =>

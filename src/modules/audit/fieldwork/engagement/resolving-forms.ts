@@ -1,7 +1,7 @@
 // Finds the form in which an engagement's compliance result can be resolved. The chief audit executive may submit all
 // of these forms.
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {listEngagementReferrals} from '../../follow-up/referral/referral.store.ts'
 import {referralsPath} from '../../follow-up/referral/referral.ts'
@@ -24,7 +24,11 @@ const sections: Record<string, string> = {
   hasConclusion: '#conclusion',
 }
 
-export async function engagementResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function engagementResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
   const engagement = await engagementById(deps.db, id)
@@ -36,7 +40,11 @@ export async function engagementResolvingForm(id: string, fact: string, context:
 }
 
 /** Finds the form for a fact that the report has not frozen yet. */
-async function findFactForm(engagement: EngagementRow, fact: string, context: ResolvingFormContext): Promise<string | null> {
+async function findFactForm(
+  engagement: EngagementRow,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<string | null> {
   if (fact === 'auditorsWithinLookBack' || fact === 'impairmentsUndisclosed') return teamForm(engagement, fact, context)
   if (sections[fact]) return `${engagementPath(engagement.id)}${sections[fact]}`
   if (fact !== 'workingPapersUnreviewed' && fact !== 'workingPapersSelfReviewed') return null

@@ -7,7 +7,10 @@ export type SeriousFinding = {id: string; notedOn: Day; reportedOn: Day | null}
  * Picks the serious finding that has waited longest to be reported or, if all are reported, the finding whose report
  * took the most working days.
  */
-export function findMostDelayedFinding(findings: readonly SeriousFinding[], calendar: Calendar): SeriousFinding | undefined {
+export function findMostDelayedFinding(
+  findings: readonly SeriousFinding[],
+  calendar: Calendar,
+): SeriousFinding | undefined {
   const inOrder = findings.toSorted((one, other) => (one.notedOn < other.notedOn ? -1 : 1))
   const waiting = inOrder.find(({reportedOn}) => reportedOn === null)
   if (waiting) return waiting

@@ -15,13 +15,19 @@ import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, listDistributions} from '../report/report.store.ts'
 import {engagementRecord} from './authorship.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
-import {lockOpenEngagement, recordEngagementStep, assertPlanItemUnopened} from './engagement.actions.ts'
+import {assertPlanItemUnopened, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
 import {engagements} from './engagement.store.ts'
-import {type EngagementBlocker, nextEngagementState, engagementStateSequence, engagementLineageId, stepDateColumns} from './engagement.ts'
+import {
+  type EngagementBlocker,
+  engagementLineageId,
+  engagementStateSequence,
+  nextEngagementState,
+  stepDateColumns,
+} from './engagement.ts'
 import {listEngagementBlockers} from './gates.ts'
-import {rescheduleLetterKind, rescheduleLetter, compareNotifiedDates} from './new-days.paper.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
+import {compareNotifiedDates, rescheduleLetter, rescheduleLetterKind} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -68,9 +74,16 @@ export async function advanceEngagement(
  * Returns an engagement to its previous status and clears its frozen facts, when its report is returned without a
  * decision. The status history records the reason.
  */
-export async function revertReportSubmission(tx: Tx, engagement: EngagementTable, onDay: Day, text: string | null): Promise<void> {
+export async function revertReportSubmission(
+  tx: Tx,
+  engagement: EngagementTable,
+  onDay: Day,
+  text: string | null,
+): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
-  const to = engagementStateSequence(engagement)[engagementStateSequence(engagement).indexOf('final-report') - 1] ?? engagement.state
+  const to =
+    engagementStateSequence(engagement)[engagementStateSequence(engagement).indexOf('final-report') - 1] ??
+    engagement.state
   await recordEngagementStep(tx, engagement.id, to, onDay, text)
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
@@ -173,7 +186,12 @@ export async function issueNotice(
   await advanceEngagement(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
   await archiveIssuedDocument(tx, deps, auditNoticeLetter, id, {on: onDay})
-  await attachSignedOriginal(tx, deps, {kind: auditNoticeLetter.name, subjectId: id, record: engagementRecord(row)}, original)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: auditNoticeLetter.name, subjectId: id, record: engagementRecord(row)},
+    original,
+  )
 }
 
 /**
@@ -197,7 +215,12 @@ export async function notifyRescheduledDates(
   const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
   engagements.tell(tx, row, 'distributed', {after})
   await archiveIssuedDocument(tx, deps, rescheduleLetter(entry), id, {on: onDay, isAnew: true})
-  await attachSignedOriginal(tx, deps, {kind: rescheduleLetterKind, subjectId: id, record: engagementRecord(row)}, original)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: rescheduleLetterKind, subjectId: id, record: engagementRecord(row)},
+    original,
+  )
 }
 
 export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
@@ -227,7 +250,12 @@ export async function issueDraftReport(
   await issueFindings(tx, row, onDay)
   await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)
   await archiveIssuedDocument(tx, deps, draftReportLetter, id, {on: onDay})
-  await attachSignedOriginal(tx, deps, {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)}, original)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)},
+    original,
+  )
 }
 
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {

@@ -3,7 +3,13 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument, signerNote} from '#services/documents'
+import {
+  draftCallout,
+  duplicateNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+  signerNote,
+} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {
   type Ctx,
@@ -18,7 +24,7 @@ import {
 import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'
 import {enclosingSpan} from '../../planning/schedule/working-time.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
-import {loadRequestedEngagement} from '../programme/programme-reading.ts'
+import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {draftLetterPath, draftReportLetter, isDraftLetterOpen} from '../report/draft-letter.page.ts'
 import {engagementCorrection, loadEngagementCorrectionValues} from './correction.actions.ts'
@@ -27,9 +33,14 @@ import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath, isConsulting} from './engagement.ts'
-import {rescheduleLetterKind, rescheduleLetter, rescheduleLetterPath, compareNotifiedDates} from './new-days.paper.ts'
 import {auditNoticeLetter, noticeQuestions} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
+import {
+  compareNotifiedDates,
+  rescheduleLetter,
+  rescheduleLetterKind,
+  rescheduleLetterPath,
+} from './reschedule-letter.paper.ts'
 import {
   cancelEngagement,
   closeEngagement,
@@ -44,10 +55,12 @@ import {
 const engagementRoute = `${engagementsPath}/:id`
 
 const responseRule = 'comptroller-general/finding-responded'
-const loadResponseDeadline = (deps: Deps) => loadRuleDeadlines(deps, deps.db, {answer: responseRule}, {days: {rule: responseRule, name: 'days'}})
+const loadResponseDeadline = (deps: Deps) =>
+  loadRuleDeadlines(deps, deps.db, {answer: responseRule}, {days: {rule: responseRule, name: 'days'}})
 
 /** Returns the default due date for the agency's response to a draft report issued today. */
-export const defaultResponseDueDate = async (deps: Deps) => (await loadResponseDeadline(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
+export const defaultResponseDueDate = async (deps: Deps) =>
+  (await loadResponseDeadline(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
 
 const stepDateField = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
@@ -66,7 +79,9 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     fields: {onDay: stepDateField('notice'), letter, ...originalFields},
     page: ({id, state}, t) => ({
       callout:
-        state === 'planned' ? draftCallout(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`) : null,
+        state === 'planned'
+          ? draftCallout(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`)
+          : null,
     }),
     questions: async (row, {onDay, letter}) => [
       ...noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
@@ -130,7 +145,9 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     }),
     questions: ({id}, {onDay, letter}) =>
       duplicateNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
-    widgets: async () => ({responseDueOn: {values: {days: (await loadResponseDeadline(deps)).number('days', today())}}}),
+    widgets: async () => ({
+      responseDueOn: {values: {days: (await loadResponseDeadline(deps)).number('days', today())}},
+    }),
     values: async () => ({onDay: today(), responseDueOn: await defaultResponseDueDate(deps)}),
     run: (tx, {id}, input, {version}) => issueDraftReport(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',
@@ -154,7 +171,9 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const drafting = row.state === 'planned' && !row.notifiedOn
   const warnings = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   const questions =
-    drafting && !isConsulting(row) ? noticeQuestions(await listStaffedEngagementSlots(deps.db, row), deps.clock.today()) : []
+    drafting && !isConsulting(row)
+      ? noticeQuestions(await listStaffedEngagementSlots(deps.db, row), deps.clock.today())
+      : []
   warnings.push(...questions.map((message) => signerNote(translatorFor(ctx), message)))
   await showIssuedDocument(ctx, deps, auditNoticeLetter, row.id, {since: [...since, ...warnings], drafting})
 }

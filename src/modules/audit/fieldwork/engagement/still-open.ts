@@ -9,7 +9,12 @@ import {type EngagementFilter, listEarlierOpenEngagements, listUnopenedPlanItems
  * Lists the unfinished engagements of earlier years. With a `unitId`, also lists the items of that unit's previous
  * annual plan that were never opened.
  */
-export const listUnfinishedEarlierAudits = (db: Reader, unitId: string | null, filter: EngagementFilter, reader: PageReader) =>
+export const listUnfinishedEarlierAudits = (
+  db: Reader,
+  unitId: string | null,
+  filter: EngagementFilter,
+  reader: PageReader,
+) =>
   loadEarlierWorkCard(filter.year, reader, async () => {
     const {ability, t} = reader
     const year = filter.year - 1

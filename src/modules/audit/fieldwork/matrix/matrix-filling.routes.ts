@@ -8,14 +8,14 @@ import {type EngagementFile, listTeamOnDate} from '../engagement/read-engagement
 import {formatDuePeriodNote} from '../programme/library.page.ts'
 import {loadRemainingWorkPeriod} from '../programme/procedure.store.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {type EngagementWithFile, teamMemberOptions} from '../programme/programme-reading.ts'
+import {type EngagementWithFile, teamMemberOptions} from '../programme/programme-loaders.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
 import type {MatrixLibraryEntry} from './library/library.ts'
-import {copyEarlierMatrixRows, createProceduresFromMatrix, copyMatrixRowsFromLibrary} from './matrix.actions.ts'
+import {copyEarlierMatrixRows, copyMatrixRowsFromLibrary, createProceduresFromMatrix} from './matrix.actions.ts'
 import {type EarlierMatrix, listEngagementsWithMatrix, matricesToCopy} from './matrix.store.ts'
-import {lacksProcedure, matrixPath, isSameRisk, withSubjectQuery} from './matrix.ts'
-import {matrixForms, loadMatrixForEditing, requireMatrixOpen} from './matrix-reading.ts'
-import {matrixRowLink, controlStatusBadge} from './matrix-text.ts'
+import {isSameRisk, lacksProcedure, matrixPath, withSubjectQuery} from './matrix.ts'
+import {loadMatrixForEditing, matrixForms, requireMatrixOpen} from './matrix-loaders.ts'
+import {controlStatusBadge, matrixRowLink} from './matrix-text.ts'
 import type {MatrixRowContent} from './tables.ts'
 
 const isNewTo =
@@ -30,7 +30,12 @@ const formatControl = ({control}: MatrixRowContent, t: Translate): string =>
  * Builds the choices for copying from the library: the list of subjects, and the selected subject's entries, all
  * preselected.
  */
-function libraryOffer(file: EngagementFile, library: readonly MatrixLibraryEntry[], subject: string | undefined, t: Translate) {
+function libraryOffer(
+  file: EngagementFile,
+  library: readonly MatrixLibraryEntry[],
+  subject: string | undefined,
+  t: Translate,
+) {
   const pathOf = (name: string) => withSubjectQuery(`${matrixPath(file.engagement.id)}/library`, name)
   const free = library.filter(isNewTo(file))
   const offered = free.filter((row) => row.subject === subject)
@@ -125,7 +130,8 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
     values: ({offer}) => ({ids: offer.ids, withProcedures: true}),
     view: 'audit/matrix/taking',
     model: async ({offer}, {page}) => ({...(await page()), ...offer.page}),
-    run: (tx, {engagement}, input, {ctx}) => copyEarlierMatrixRows(tx, engagement.id, {...input, from: parseQueryParams(ctx).from}),
+    run: (tx, {engagement}, input, {ctx}) =>
+      copyEarlierMatrixRows(tx, engagement.id, {...input, from: parseQueryParams(ctx).from}),
     flash: 'matrix.said.copied',
   })
   form('tests', {

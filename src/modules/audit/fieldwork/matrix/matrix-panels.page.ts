@@ -6,10 +6,17 @@ import {findInspectableFinding} from '../../follow-up/finding/finding.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {hasReachedState, isEngagementOver} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {countRisks, reportedControlStatus, formatMatrixSummary} from './matrix.paper.ts'
+import {countRisks, formatMatrixSummary, reportedControlStatus} from './matrix.paper.ts'
 import {loadEngagementMatrix} from './matrix.store.ts'
 import {listControlGaps, matrixPath} from './matrix.ts'
-import {listGapCaveats, findingLink, listMatrixRowFindings, matrixRiskBadge, currentResultNote, matrixRowLink} from './matrix-text.ts'
+import {
+  currentResultNote,
+  findingLink,
+  listGapCaveats,
+  listMatrixRowFindings,
+  matrixRiskBadge,
+  matrixRowLink,
+} from './matrix-text.ts'
 
 /**
  * Builds the panel that lists the matrix rows linked to a finding. The agency lacks the 'inspect' permission, so it
@@ -21,7 +28,8 @@ export const matrixPanels: PanelLoader = async ({db}, {ability}, {subject, id}, 
   const engagement = matrix[0] && (await engagementById(db, matrix[0].engagementId))
   if (!finding || !engagement || !can(ability, 'read', 'Engagement', engagement)) return []
   const own = matrix.filter(({findingIds}) => findingIds.includes(id))
-  const open = !isEngagementOver(engagement) && !hasReachedState(engagement, 'final-report') && finding.state !== 'withdrawn'
+  const open =
+    !isEngagementOver(engagement) && !hasReachedState(engagement, 'final-report') && finding.state !== 'withdrawn'
   const links = open && own.length < matrix.length && can(ability, 'work', 'Engagement', engagement)
   const model = {
     rows: own.map((row) => ({...matrixRowLink(row, translator(lang)), control: row.control})),

@@ -2,7 +2,14 @@
 import type {Translate} from '#core'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
-import {calculateMatrixRiskLevel, type MatrixRow, listRetractedRowFindings, matrixRowPath, type MatrixControlStatus, matrixControlStatus} from './matrix.ts'
+import {
+  calculateMatrixRiskLevel,
+  listRetractedRowFindings,
+  type MatrixControlStatus,
+  type MatrixRow,
+  matrixControlStatus,
+  matrixRowPath,
+} from './matrix.ts'
 import type {MatrixRowContent} from './tables.ts'
 
 const levelTones = {high: 'attention', medium: 'info', low: 'neutral'}
@@ -27,7 +34,10 @@ export const controlStatusBadge = (row: MatrixRow, t: Translate) => ({
 })
 
 /** Who carries the control out, how often, and of which kind it is. */
-export const formatControlDetails = ({controlOwner, frequency, controlKind}: MatrixRowContent, t: Translate): string | null =>
+export const formatControlDetails = (
+  {controlOwner, frequency, controlKind}: MatrixRowContent,
+  t: Translate,
+): string | null =>
   [controlOwner, frequency && t(`matrix.frequency.${frequency}`), controlKind && t(`matrix.controlKind.${controlKind}`)]
     .filter(Boolean)
     .join(' · ') || null
@@ -45,7 +55,8 @@ export const formatMatrixRowTexts = (row: MatrixRowContent, t: Translate) => ({
 })
 
 /** Returns the note on a row's test result, or null if the result has been cleared. */
-export const currentResultNote = ({result, resultNote}: MatrixRow): string | null => (result === null ? null : resultNote)
+export const currentResultNote = ({result, resultNote}: MatrixRow): string | null =>
+  result === null ? null : resultNote
 
 /** Builds the link to a matrix row, for the pages of the procedures and findings linked to the row. */
 export const matrixRowLink = (row: MatrixRow, t: Translate) => ({

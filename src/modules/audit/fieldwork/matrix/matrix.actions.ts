@@ -12,19 +12,19 @@ import {isSameProcedure} from '../programme/procedure.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
-import {matrixLinks, listMatrixLinks, matricesToCopy, loadEngagementMatrix, matrixRows} from './matrix.store.ts'
+import {listMatrixLinks, loadEngagementMatrix, matricesToCopy, matrixLinks, matrixRows} from './matrix.store.ts'
 import {
-  matrixRowsConflict,
-  matrixRowAuthorIds,
   isFindingRetracted,
-  pickMatrixRowContent,
+  isSameRisk,
   lacksProcedure,
   type MatrixRow,
-  maxMatrixRows,
   type MatrixRowInput,
-  isSameRisk,
+  matrixRowAuthorIds,
+  matrixRowsConflict,
+  maxMatrixRows,
+  pickMatrixRowContent,
 } from './matrix.ts'
-import type {MatrixRowTable, MatrixRowContent, TestResult} from './tables.ts'
+import type {MatrixRowContent, MatrixRowTable, TestResult} from './tables.ts'
 
 /**
  * Locks an engagement so that a team member can change its matrix.
@@ -43,7 +43,9 @@ export async function lockMatrixEngagement(tx: Tx, id: string): Promise<Engageme
  */
 async function assertValidRow(tx: Tx, engagementId: string, input: MatrixRowInput, own: string | null): Promise<void> {
   const problems: Problem[] = []
-  const other = (await loadEngagementMatrix(tx.db, engagementId)).find((row) => row.id !== own && matrixRowsConflict(row, input))
+  const other = (await loadEngagementMatrix(tx.db, engagementId)).find(
+    (row) => row.id !== own && matrixRowsConflict(row, input),
+  )
   if (other) {
     const key = other.control === input.control ? 'twice' : other.control === null ? 'saidNone' : 'hasControl'
     problems.push({field: 'control', message: {key: `matrix.problem.${key}`, values: {number: other.number}}})
@@ -61,9 +63,14 @@ async function assertValidRow(tx: Tx, engagementId: string, input: MatrixRowInpu
  */
 async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly MatrixRowContent[]) {
   const existing = await loadEngagementMatrix(tx.db, engagement.id)
-  if (existing.length + some.length > maxMatrixRows) throw invalidField('', 'matrix.problem.full', {most: maxMatrixRows})
+  if (existing.length + some.length > maxMatrixRows)
+    throw invalidField('', 'matrix.problem.full', {most: maxMatrixRows})
   const next = Math.max(0, ...existing.map(({position}) => position)) + 1
-  const own = {engagementId: engagement.id, hands: addAuthor(tx, {hands: '[]'}), ...markChangedAfterDraft(tx, engagement, true)}
+  const own = {
+    engagementId: engagement.id,
+    hands: addAuthor(tx, {hands: '[]'}),
+    ...markChangedAfterDraft(tx, engagement, true),
+  }
   const newRows = some.map((each, at) => ({...pickMatrixRowContent(each), ...own, position: next + at}))
   return matrixRows.addAll(tx, newRows, 'row-added', {unitId: engagement.unitId})
 }
@@ -95,7 +102,10 @@ async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: RowRef,
     const payload = {matrixRisk: row.risk, auditSubject: subject}
     if (link) await matrixLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
     else
-      await matrixLinks.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {unitId, after: payload})
+      await matrixLinks.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {
+        unitId,
+        after: payload,
+      })
     changed = true
   }
   return changed
@@ -128,7 +138,12 @@ const noResult = {result: null, resultOn: null, resultByName: null}
  * @returns whether the result was cleared
  * @throws Refusal invalid; conflict: the row has changed meanwhile
  */
-export async function changeMatrixRow(tx: Tx, engagementId: string, id: string, input: MatrixRowInput): Promise<boolean> {
+export async function changeMatrixRow(
+  tx: Tx,
+  engagementId: string,
+  id: string,
+  input: MatrixRowInput,
+): Promise<boolean> {
   const engagement = await lockMatrixEngagement(tx, engagementId)
   const before = await matrixRows.locked(tx, id, input.version, {engagementId})
   await assertValidRow(tx, engagementId, input, id)
@@ -153,7 +168,8 @@ export const matrixRowWithdrawal = matrixRows.withdrawal({
   version: 'none',
   async apply(tx, row, _, {parent: engagement}) {
     const rowLinks = await listMatrixLinks(tx.db, {rowId: row.id})
-    if (row.result !== null || rowLinks.some(({findingId}) => findingId !== null)) throw conflict('matrix.problem.inUse')
+    if (row.result !== null || rowLinks.some(({findingId}) => findingId !== null))
+      throw conflict('matrix.problem.inUse')
     await setProcedures(tx, engagement, row, [])
     await matrixRows.remove(tx, row, 'row-removed', {unitId: engagement.unitId})
   },
@@ -183,7 +199,6 @@ export async function recordControlTestResult(tx: Tx, engagementId: string, id: 
       await matrixLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
-
 type Link = {rowId: string; findingId: string}
 
 /**
@@ -201,7 +216,11 @@ export async function linkFindingToMatrixRow(tx: Tx, engagementId: string, {rowI
   await matrixLinks.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
 }
 
-export async function unlinkFindingFromMatrixRow(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+export async function unlinkFindingFromMatrixRow(
+  tx: Tx,
+  engagementId: string,
+  {rowId, findingId}: Link,
+): Promise<void> {
   const {unitId} = await lockMatrixEngagement(tx, engagementId)
   const row = await matrixRows.locked(tx, rowId, null, {engagementId})
   const link = (await listMatrixLinks(tx.db, {rowId})).find((each) => each.findingId === findingId)
@@ -238,7 +257,6 @@ export async function draftFindingFromMatrixRow(
   await linkFindingToMatrixRow(tx, engagementId, {rowId, findingId})
   return findingId
 }
-
 
 /**
  * Returns the offered items that the user selected.
@@ -282,7 +300,11 @@ type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | und
  * Copies matrix rows from earlier engagements, without their test results and findings.
  * @throws as `copyMatrixRowsFromLibrary`
  */
-export async function copyEarlierMatrixRows(tx: Tx, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
+export async function copyEarlierMatrixRows(
+  tx: Tx,
+  engagementId: string,
+  {ids, withProcedures, from}: Copy,
+): Promise<void> {
   const engagement = await lockMatrixEngagement(tx, engagementId)
   const earlier = await matricesToCopy(tx.db, engagement, from)
   const offered = earlier.flatMap(({matrix}) => matrix)
@@ -322,7 +344,12 @@ export async function createProceduresFromMatrix(
 type ProcedureWithRows = {procedure: CopiedProcedure; rowIds: string[]}
 
 /** Adds the procedures that the work programme lacks, then links each procedure to its matrix rows. */
-async function addAndLinkProcedures(tx: Tx, engagement: EngagementTable, all: readonly ProcedureWithRows[], officialId: string | null) {
+async function addAndLinkProcedures(
+  tx: Tx,
+  engagement: EngagementTable,
+  all: readonly ProcedureWithRows[],
+  officialId: string | null,
+) {
   const wanted = all.filter(({rowIds}) => rowIds.length > 0)
   const procedures = wanted.map(({procedure}) => procedure)
   const distinct = procedures.filter((each, at) => procedures.findIndex((it) => isSameProcedure(it, each)) === at)

@@ -2,15 +2,17 @@
 
 import {z} from 'zod'
 import {field} from '#web'
-import {optionalTickedValues, choice, problemAt} from '#web/fields'
-import {controlKinds, controlFrequencies, matrixScores} from './matrix.ts'
+import {choice, optionalTickedValues, problemAt} from '#web/fields'
+import {controlFrequencies, controlKinds, matrixScores} from './matrix.ts'
 import type {MatrixRowContent} from './tables.ts'
 
 /**
  * Parses a score from 1 to 5. Accepts numbers as well as strings, because the starter entries store their scores as
  * numbers.
  */
-const scoreSchema = z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(matrixScores)).transform(Number)
+const scoreSchema = z
+  .preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(matrixScores))
+  .transform(Number)
 const score = (name: string) => field.parsedBy(field.radios(matrixScores, `matrix.${name}`), scoreSchema)
 const controlSelectOptions = {optional: true, blank: 'matrix.notStated'} as const
 

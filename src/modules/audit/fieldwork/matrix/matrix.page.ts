@@ -2,19 +2,34 @@
 
 import {can} from '#core'
 import {confirmButton, type PersonalReader, pageHead} from '#web'
-import {findingStateBadge, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {acceptsDraftFindings, findingStateBadge} from '../../follow-up/finding/finding.ts'
 import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {programmeStateBadge} from '../programme/programme.page.ts'
-import {crumbsToEngagement, type EngagementWithFile, canWorkOnEngagement} from '../programme/programme-reading.ts'
+import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithFile} from '../programme/programme-loaders.ts'
 import {programmeState} from '../programme/programme-review.ts'
-import {canInspectFindings} from '../team/inspected.ts'
+import {canInspectFindings} from '../team/finding-access.ts'
 import {matrixLibraryPath} from './library/library.ts'
 import type {EarlierMatrix} from './matrix.store.ts'
-import {isControlWeak, lacksProcedure, matrixRiskThresholds, type MatrixRow, matrixPath, matrixRowPath, isSameRisk} from './matrix.ts'
-import {matrixCrumbs} from './matrix-reading.ts'
-import {findingLink, listMatrixRowFindings, currentResultNote, matrixRowLink, controlStatusBadge, formatMatrixRowTexts} from './matrix-text.ts'
+import {
+  isControlWeak,
+  isSameRisk,
+  lacksProcedure,
+  type MatrixRow,
+  matrixPath,
+  matrixRiskThresholds,
+  matrixRowPath,
+} from './matrix.ts'
+import {matrixCrumbs} from './matrix-loaders.ts'
+import {
+  controlStatusBadge,
+  currentResultNote,
+  findingLink,
+  formatMatrixRowTexts,
+  listMatrixRowFindings,
+  matrixRowLink,
+} from './matrix-text.ts'
 
 /**
  * The data for the matrix pages. `earlier` is empty for users who may see only this engagement. `barred` is true if the
@@ -68,7 +83,8 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pe
 function buildNotices(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
-  const silent = sees && hasReachedState(engagement, 'fieldwork') ? matrix.filter((row) => isWeakWithoutFinding(row, findings)) : []
+  const silent =
+    sees && hasReachedState(engagement, 'fieldwork') ? matrix.filter((row) => isWeakWithoutFinding(row, findings)) : []
   const notice = (tone: string, key: string, items: {text: string; href: string}[], count = items.length) => ({
     tone,
     title: t(`matrix.notice.${key}`, {count}),

@@ -1,11 +1,24 @@
 // Builds the printed risk and control matrix and the report's section about it, always in Thai.
 
 import {translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, textBlock} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {listControlGaps, calculateMatrixRiskLevel, matrixRiskThresholds, type MatrixRow, type MatrixControlStatus, matrixControlStatus} from './matrix.ts'
-import {listGapCaveats, formatControlDetails, listMatrixRowFindings, matrixRiskBadge, currentResultNote} from './matrix-text.ts'
+import {
+  calculateMatrixRiskLevel,
+  listControlGaps,
+  type MatrixControlStatus,
+  type MatrixRow,
+  matrixControlStatus,
+  matrixRiskThresholds,
+} from './matrix.ts'
+import {
+  currentResultNote,
+  formatControlDetails,
+  listGapCaveats,
+  listMatrixRowFindings,
+  matrixRiskBadge,
+} from './matrix-text.ts'
 
 const t = translator('th')
 
@@ -14,12 +27,17 @@ type MatrixPageData = Pick<EngagementFile, 'matrix'> & {findings: readonly Findi
 const multilineCell = (...lines: (string | null | false)[]) => documentCell(lines.filter(Boolean).join('\n') || '-')
 /** Puts text in parentheses, because Thai has no full stop to separate the parts of a cell. */
 const parenthesise = (text: string | null) => text && `(${text})`
-const formatNumberList = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
+const formatNumberList = (label: string, numbers: readonly number[]) =>
+  numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
 function resultCell(row: MatrixRow, status: MatrixControlStatus | 'unrecorded', findings: MatrixPageData['findings']) {
   const numbers = listMatrixRowFindings(row, findings).map(({number}) => number)
   const text = [t(`matrix.standing.${status}`), currentResultNote(row)].filter(Boolean).join(': ')
-  return multilineCell(text, formatNumberList('ข้อตรวจพบที่', numbers), ...listGapCaveats(row, findings, t).map(parenthesise))
+  return multilineCell(
+    text,
+    formatNumberList('ข้อตรวจพบที่', numbers),
+    ...listGapCaveats(row, findings, t).map(parenthesise),
+  )
 }
 
 /**
@@ -41,7 +59,10 @@ export function matrixBlocks(
     multilineCell(row.test, formatNumberList('แนวการตรวจสอบข้อ', numbers(row))),
     ...(results ? [resultCell(row, matrixControlStatus(row), results.findings)] : []),
   ])
-  return [{kind: 'table', head: [numericCell('ที่'), ...head.map(documentCell)], rows}, textBlock(t('matrix.levels', matrixRiskThresholds))]
+  return [
+    {kind: 'table', head: [numericCell('ที่'), ...head.map(documentCell)], rows},
+    textBlock(t('matrix.levels', matrixRiskThresholds)),
+  ]
 }
 
 /**
@@ -62,7 +83,8 @@ export const countRisks = (matrix: readonly MatrixRow[]): number =>
  * effective after the draft report, so that no gap disappears unexplained.
  */
 export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
-  const count = (status: MatrixControlStatus | 'unrecorded') => matrix.filter((row) => reportedControlStatus(row) === status).length
+  const count = (status: MatrixControlStatus | 'unrecorded') =>
+    matrix.filter((row) => reportedControlStatus(row) === status).length
   const risks = countRisks(matrix)
   const bare = count('no-control')
   const controls = matrix.length - count('no-control')
@@ -93,5 +115,9 @@ export function controlGapBlocks({matrix, findings}: MatrixPageData): DocumentBl
     resultCell(row, reportedControlStatus(row), findings),
   ])
   const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(documentCell), rows}
-  return [headingBlock('ผลการประเมินความเสี่ยงและการควบคุม'), textBlock(formatMatrixSummary(matrix)), ...(rows.length > 0 ? [table] : [])]
+  return [
+    headingBlock('ผลการประเมินความเสี่ยงและการควบคุม'),
+    textBlock(formatMatrixSummary(matrix)),
+    ...(rows.length > 0 ? [table] : []),
+  ]
 }

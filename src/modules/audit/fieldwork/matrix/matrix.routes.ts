@@ -1,14 +1,14 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader, show, withdrawalButton} from '#web'
-import {severityField, findingTitleField, officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
-import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, withdrawalButton} from '#web'
+import {findingTitleField, officeValueOptions, severityField} from '../../follow-up/finding/finding.fields.ts'
+import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import {hasReachedState} from '../engagement/engagement.ts'
 import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
-import {loadRequestedEngagement, type EngagementWithFile} from '../programme/programme-reading.ts'
-import {canInspectFindings} from '../team/inspected.ts'
+import {type EngagementWithFile, loadRequestedEngagement} from '../programme/programme-loaders.ts'
+import {canInspectFindings} from '../team/finding-access.ts'
 import {isBarredByImpairment} from '../team/unimpaired.ts'
 import {saveMatrixRowToLibrary} from './library/library.actions.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
@@ -17,15 +17,22 @@ import {
   changeMatrixRow,
   draftFindingFromMatrixRow,
   linkFindingToMatrixRow,
-  recordControlTestResult,
   matrixRowWithdrawal,
+  recordControlTestResult,
   unlinkFindingFromMatrixRow,
 } from './matrix.actions.ts'
-import {validateControlDetails, matrixRowFields} from './matrix.fields.ts'
+import {matrixRowFields, validateControlDetails} from './matrix.fields.ts'
 import {type MatrixPageInput, matrixPage, matrixRowPage} from './matrix.page.ts'
 import {earlierMatrices, listEngagementsWithMatrix} from './matrix.store.ts'
-import {type MatrixRow, matrixPath, controlTestResults, matrixRowPath} from './matrix.ts'
-import {matrixCrumbs, loadMatrixFile, matrixForms, loadMatrixForEditing, requireMatrixOpen, requireMatrixRow} from './matrix-reading.ts'
+import {controlTestResults, type MatrixRow, matrixPath, matrixRowPath} from './matrix.ts'
+import {
+  loadMatrixFile,
+  loadMatrixForEditing,
+  matrixCrumbs,
+  matrixForms,
+  requireMatrixOpen,
+  requireMatrixRow,
+} from './matrix-loaders.ts'
 import {findingLink, matrixRowLink} from './matrix-text.ts'
 
 const base = matrixPath(':id')
@@ -52,7 +59,10 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     },
     version: ({row}: RowRead) => row.version,
     page: ({engagement, row}: RowRead, t: Translate) => ({
-      above: [...matrixCrumbs(engagement, t), {label: t('matrix.rowTitle', {number: row.number}), href: matrixRowPath(row)}],
+      above: [
+        ...matrixCrumbs(engagement, t),
+        {label: t('matrix.rowTitle', {number: row.number}), href: matrixRowPath(row)},
+      ],
       back: matrixRowPath(row),
     }),
   }
@@ -94,7 +104,10 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       if (!hasReachedState(read.engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
       if (read.row.control === null) throw conflict('matrix.problem.nothingToTest')
     },
-    fields: {result: field.radios(controlTestResults, 'matrix.standing'), resultNote: field.textarea(2000, {help: true})},
+    fields: {
+      result: field.radios(controlTestResults, 'matrix.standing'),
+      resultNote: field.textarea(2000, {help: true}),
+    },
     values: ({row}) => row,
     lead: ({row}) => ({control: row.control ?? '', risk: row.risk}),
     run: (tx, {row}, input, {version}) => recordControlTestResult(tx, row.engagementId, row.id, {...input, version}),
@@ -109,7 +122,9 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       if (!acceptsDraftFindings(read.engagement)) throw conflict('finding.problem.notNow')
     },
     fields: {title: findingTitleField, severity: severityField},
-    widgets: async () => ({severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))}}),
+    widgets: async () => ({
+      severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
+    }),
     values: ({row}) => ({title: row.risk.length <= 240 ? row.risk : ''}),
     run: (tx, {row}, input) => draftFindingFromMatrixRow(tx, row.engagementId, row.id, input),
     redirect: findingPath,
@@ -147,7 +162,10 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     ...withdrawalButton(deps, matrixRowWithdrawal, 'row'),
     redirect: (_, {engagementId}) => matrixPath(engagementId),
   })
-  button('kept', {postTo: `${rowRoute}/library`, run: (tx, {engagementId, id}) => saveMatrixRowToLibrary(tx, engagementId, id)})
+  button('kept', {
+    postTo: `${rowRoute}/library`,
+    run: (tx, {engagementId, id}) => saveMatrixRowToLibrary(tx, engagementId, id),
+  })
   button('unlinked', {
     postTo: `${rowRoute}/findings/:finding/removal`,
     run: (tx, {engagementId, id}, _, {param}) =>

@@ -75,7 +75,10 @@ export async function unlinkProcedure(
 ): Promise<void> {
   for (const link of await listMatrixLinks(tx.db, {procedureId: id})) {
     const {risk} = await matrixRows.locked(tx, link.rowId, null)
-    await matrixLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
+    await matrixLinks.remove(tx, link, 'procedure-unlinked', {
+      unitId,
+      before: {matrixRisk: risk, auditSubject: subject},
+    })
   }
 }
 

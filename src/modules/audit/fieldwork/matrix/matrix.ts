@@ -4,7 +4,7 @@
 import {readJson} from '#lib'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {MatrixRowTable, MatrixRowContent, TestResult} from './tables.ts'
+import type {MatrixRowContent, MatrixRowTable, TestResult} from './tables.ts'
 
 export const matrixPath = (engagementId: string): string => `${engagementPath(engagementId)}/matrix`
 export const matrixRowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
@@ -20,9 +20,22 @@ export const maxMatrixRows = 200
  * `matrix.<column>.<value>`.
  */
 export const matrixScores = ['1', '2', '3', '4', '5'] as const
-export const controlFrequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterly', 'yearly', 'occasional'] as const
+export const controlFrequencies = [
+  'each-time',
+  'daily',
+  'weekly',
+  'monthly',
+  'quarterly',
+  'yearly',
+  'occasional',
+] as const
 export const controlKinds = ['preventive', 'detective', 'corrective', 'directive'] as const
-export const controlTestResults = ['effective', 'in-part', 'failed', 'not-tested'] as const satisfies readonly TestResult[]
+export const controlTestResults = [
+  'effective',
+  'in-part',
+  'failed',
+  'not-tested',
+] as const satisfies readonly TestResult[]
 
 export type MatrixRowInput = MatrixRowContent & {procedures: string[]; version: number}
 
@@ -70,18 +83,25 @@ export function calculateMatrixRiskLevel({likelihood, impact}: Pick<MatrixRowCon
  */
 export type MatrixControlStatus = TestResult | 'no-control' | 'open'
 
-export const matrixControlStatus = ({control, result}: Pick<MatrixRowTable, 'control' | 'result'>): MatrixControlStatus =>
+export const matrixControlStatus = ({
+  control,
+  result,
+}: Pick<MatrixRowTable, 'control' | 'result'>): MatrixControlStatus =>
   control === null ? 'no-control' : (result ?? 'open')
 
 /** Lists the control gaps, highest risk first: risks without a control, and controls that were not found effective. */
 export const listControlGaps = (matrix: readonly MatrixRow[]): MatrixRow[] =>
-  matrix.filter((row) => matrixControlStatus(row) !== 'effective').sort((a, b) => calculateMatrixRiskLevel(b).score - calculateMatrixRiskLevel(a).score)
+  matrix
+    .filter((row) => matrixControlStatus(row) !== 'effective')
+    .sort((a, b) => calculateMatrixRiskLevel(b).score - calculateMatrixRiskLevel(a).score)
 
 /** Whether a row's control is missing, partly effective or ineffective, so that a finding is expected. */
-export const isControlWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(matrixControlStatus(row))
+export const isControlWeak = (row: MatrixRow): boolean =>
+  ['no-control', 'in-part', 'failed'].includes(matrixControlStatus(row))
 
 /** Whether a finding was withdrawn after it had been issued to the agency. */
-export const isFindingRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
+export const isFindingRetracted = ({state, issuedOn}: FindingTable): boolean =>
+  state === 'withdrawn' && issuedOn !== null
 
 export const listRetractedRowFindings = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
   findings.filter((each) => findingIds.includes(each.id) && isFindingRetracted(each))

@@ -55,4 +55,5 @@ export type MatrixLinkTable = {
 }
 
 /** A row that the unit has added to the library. */
-export type MatrixTemplateTable = AuditRecordedColumns & MatrixRowContent & {id: string; unitId: string; withdrawn: number; version: number}
+export type MatrixTemplateTable = AuditRecordedColumns &
+  MatrixRowContent & {id: string; unitId: string; withdrawn: number; version: number}

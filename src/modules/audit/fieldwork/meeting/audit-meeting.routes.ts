@@ -9,10 +9,10 @@ import {
   type Ctx,
   confirmButton,
   formGroup,
+  getPageReader,
   type PersonalReader,
   pageHead,
   type Routes,
-  getPageReader,
   withdrawalButton,
 } from '#web'
 import {withAgencyNameOn} from '../../agency.store.ts'
@@ -21,8 +21,15 @@ import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {AuditPrintSheet} from '../engagement/engagement-plan.paper.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
-import {crumbsToEngagement, assertCanWorkOnEngagement, loadRequestedEngagement, type EngagementWithFile, loadEngagementWithFile, canWorkOnEngagement} from '../programme/programme-reading.ts'
-import {changeAuditMeeting, auditMeetingWithdrawal, recordAuditMeeting} from './audit-meeting.actions.ts'
+import {
+  assertCanWorkOnEngagement,
+  canWorkOnEngagement,
+  crumbsToEngagement,
+  type EngagementWithFile,
+  loadEngagementWithFile,
+  loadRequestedEngagement,
+} from '../programme/programme-loaders.ts'
+import {auditMeetingWithdrawal, changeAuditMeeting, recordAuditMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
 import {findAuditMeeting, listAuditMeetings} from './audit-meeting.store.ts'
 
@@ -56,7 +63,11 @@ async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMee
 
 const blank = '                                              '
 
-function meetingsPage({engagement, file}: EngagementWithFile, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
+function meetingsPage(
+  {engagement, file}: EngagementWithFile,
+  rows: readonly AuditMeetingTable[],
+  reader: PersonalReader,
+) {
   const {t} = reader
   const works = canWorkOnEngagement(file, reader)
   const base = meetingsPath(engagement.id)
@@ -115,7 +126,10 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     messages: 'programme.meeting',
     keyOf: (name) => `programme.meeting.${name}`,
     load,
-    above: (row, t) => [...crumbsToEngagement(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
+    above: (row, t) => [
+      ...crumbsToEngagement(row, t),
+      {label: t('programme.meeting.many'), href: meetingsPath(row.id)},
+    ],
   })
   listRoutes(router, deps, {path: base, view: 'audit/meeting/index', page: (ctx) => loadMeetings(ctx, deps)})
   form('new', {

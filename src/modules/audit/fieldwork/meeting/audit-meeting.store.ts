@@ -16,5 +16,8 @@ const meetingsIn = (db: Reader, engagementId: string) =>
 export const listAuditMeetings = (db: Reader, engagementId: string): Promise<AuditMeetingTable[]> =>
   meetingsIn(db, engagementId).orderBy('heldOn').orderBy('id').execute()
 
-export const findAuditMeeting = (db: Reader, engagementId: string, id: string): Promise<AuditMeetingTable | undefined> =>
-  meetingsIn(db, engagementId).where('id', '=', id).executeTakeFirst()
+export const findAuditMeeting = (
+  db: Reader,
+  engagementId: string,
+  id: string,
+): Promise<AuditMeetingTable | undefined> => meetingsIn(db, engagementId).where('id', '=', id).executeTakeFirst()

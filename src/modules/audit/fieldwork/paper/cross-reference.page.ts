@@ -30,7 +30,11 @@ type CurrentRecord = {
  * Builds the list of records cross-referenced with a working paper or finding, or with the paper's evidence. In the
  * last case, `through` names that piece of evidence.
  */
-export function buildCrossReferenceItems({references, ends}: CrossReferencePageData, {id, writes}: CurrentRecord, t: Translate) {
+export function buildCrossReferenceItems(
+  {references, ends}: CrossReferencePageData,
+  {id, writes}: CurrentRecord,
+  t: Translate,
+) {
   return references.flatMap(({engagementId, fromId, toId}) => {
     const own = fromId === id || toId === id ? id : ends.get(fromId)?.paperId === id ? fromId : toId
     const other = ends.get(own === fromId ? toId : fromId)

@@ -7,7 +7,7 @@ import type {Upload} from '#web'
 import type {EvidenceTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
 import {evidence, findEvidenceByHash, listAgencySentFiles, setReplacedBy} from './evidence.store.ts'
-import {maxAgencyFiles, formatEvidenceOrigin} from './evidence-sent.ts'
+import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
 import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
 import {listWorkingPaperSignOffs} from './working-paper.store.ts'
 import {signatureCoversEvidence} from './working-paper.ts'
@@ -16,7 +16,12 @@ import {signatureCoversEvidence} from './working-paper.ts'
  * Rejects a file whose content is already evidence in the engagement.
  * @throws Refusal invalid at `field`
  */
-async function assertNotDuplicate(tx: Tx, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
+async function assertNotDuplicate(
+  tx: Tx,
+  {engagementId}: WorkingPaperTable,
+  sha256: string,
+  field: string,
+): Promise<void> {
   const there = await findEvidenceByHash(tx.db, engagementId, sha256)
   if (there) throw invalidField(field, 'paper.problem.sameContent', there)
 }

@@ -59,7 +59,11 @@ type EngagementScope = Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>
  * Lists the files that the agency sent in this engagement and in the unit's other engagements, because a follow-up
  * audit relies on progress reported after an earlier audit. This engagement's files come first, then the newest.
  */
-export async function listAgencySentFiles(db: Reader, of: EngagementScope, which: {ids: string[]} | {most: number}): Promise<AgencySentFile[]> {
+export async function listAgencySentFiles(
+  db: Reader,
+  of: EngagementScope,
+  which: {ids: string[]} | {most: number},
+): Promise<AgencySentFile[]> {
   const files = db
     .selectFrom('file')
     .select(['file.id', 'file.name', 'file.sha256', 'file.storedAt', 'file.storedByName'])
@@ -69,7 +73,8 @@ export async function listAgencySentFiles(db: Reader, of: EngagementScope, which
     return sql<boolean>`${column('unitId')} = ${of.unitId}
       and (${column('engagementId')} = ${of.id} or ${column('agencyId')} = ${of.agencyId})`
   }
-  const originIs = (origin: AgencySentFile['origin']) => sql.lit(origin).$castTo<AgencySentFile['origin']>().as('origin')
+  const originIs = (origin: AgencySentFile['origin']) =>
+    sql.lit(origin).$castTo<AgencySentFile['origin']>().as('origin')
   const answered = files
     .innerJoin('findingResponse', 'findingResponse.id', 'file.subjectId')
     .innerJoin('finding', 'finding.id', 'findingResponse.findingId')

@@ -1,13 +1,13 @@
 import type {Translate} from '#core'
 import {createObjectCache} from '#lib'
 import type {PageReader} from '#web'
-import {formModel, buildPager, withQuery} from '#web'
+import {buildPager, formModel, withQuery} from '#web'
 import type {EngagementHeader} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
-import {workingPaperPath, workingPaperStates, workingPapersPath, papersReadOnlyReason} from './working-paper.ts'
+import {papersReadOnlyReason, workingPaperPath, workingPaperStates, workingPapersPath} from './working-paper.ts'
 
 /** The filter of the working paper list, as it appears in the query string. `notes` and `mine` are `yes` or absent. */
 export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}

@@ -1,5 +1,14 @@
 // Lists of an engagement's working papers, ordered by reference and without their long texts.
-import {type Ability, runConcatenatedQuery, cachedConcatenatedQuery, isDatabaseServer, type Reader, rawQuery, canOnMatchingRows, buildConcatenatedQuery} from '#core'
+import {
+  type Ability,
+  buildConcatenatedQuery,
+  cachedConcatenatedQuery,
+  canOnMatchingRows,
+  isDatabaseServer,
+  type Reader,
+  rawQuery,
+  runConcatenatedQuery,
+} from '#core'
 import type {AuditProcedureTable, WorkingPaperTable} from '../engagement/tables.ts'
 
 const openNoteCountSql = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
@@ -75,7 +84,11 @@ const buildListQuery = (db: Reader, where: string, limit: number) =>
 export const papersPageSize = 50
 
 /** Lists one page of working papers after the sort key `query.after`, plus one extra row if there is a next page. */
-export async function listWorkingPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedWorkingPaper[]> {
+export async function listWorkingPapers(
+  db: Reader,
+  ability: Ability,
+  query: PapersQuery,
+): Promise<ListedWorkingPaper[]> {
   if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = buildConditions(query)
   return runConcatenatedQuery(db, buildListQuery(db, where, papersPageSize + 1), values)
@@ -84,7 +97,11 @@ export async function listWorkingPapers(db: Reader, ability: Ability, query: Pap
 type EngagementScope = Pick<PapersQuery, 'engagementId' | 'unitId'>
 
 /** Lists all working papers of an engagement, for the printed index. */
-export async function listAllWorkingPapers(db: Reader, ability: Ability, of: EngagementScope): Promise<ListedWorkingPaper[]> {
+export async function listAllWorkingPapers(
+  db: Reader,
+  ability: Ability,
+  of: EngagementScope,
+): Promise<ListedWorkingPaper[]> {
   const all: ListedWorkingPaper[] = []
   if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', of)) return all
   for (let after: string | undefined; ; ) {

@@ -2,14 +2,29 @@
 // and how.
 
 import {translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, toBlockViews, toDocumentView, textBlock} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  numericCell,
+  textBlock,
+  toBlockViews,
+  toDocumentView,
+} from '#services/approvals'
 import {formatDay, typedBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {formatSampleSummary, shortHash} from './paper-signature.page.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
-import {type Sample, parseStoredSample} from './sample.ts'
-import {workingPaperTextFields, serialiseSignedPaperContent, workingPaperPath, workingPapersPath, parseAttachedResults, formatAddenda} from './working-paper.ts'
+import {parseStoredSample, type Sample} from './sample.ts'
+import {
+  formatAddenda,
+  parseAttachedResults,
+  serialiseSignedPaperContent,
+  workingPaperPath,
+  workingPapersPath,
+  workingPaperTextFields,
+} from './working-paper.ts'
 
 const t = translator('th')
 const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))
@@ -61,7 +76,9 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
   const sample = parseStoredSample(paper.sample)
   const current = evidence.filter(({replacedById}) => replacedById === null)
   const others = references.flatMap(({fromId, toId}) => ends.get(fromId === paper.id ? toId : fromId) ?? [])
-  const results = parseAttachedResults(paper).map(({title}, at) => textBlock(t('analysis.paper.table', {number: at + 1, name: title})))
+  const results = parseAttachedResults(paper).map(({title}, at) =>
+    textBlock(t('analysis.paper.table', {number: at + 1, name: title})),
+  )
   const parts = workingPaperTextFields.flatMap((part) => [
     headingBlock(t(`paper.${part}`)),
     ...typedBlocks(paper[part] ?? '-'),
@@ -85,7 +102,9 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
 const sampleBlocks = (sample: Sample): DocumentBlock[] => [
   textBlock(formatSampleSummary(sample, t)),
   ...(sample.source ? [textBlock(t('paper.sample.from', {source: sample.source}))] : []),
-  textBlock(sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', ')),
+  textBlock(
+    sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', '),
+  ),
 ]
 
 const evidenceTable = (evidence: WorkingPaperDetails['evidence']): DocumentBlock => ({
@@ -126,7 +145,13 @@ export function buildPaperIndexPrint(engagement: EngagementRow, rows: readonly L
 
 const indexTable = (rows: readonly ListedWorkingPaper[]): DocumentBlock => ({
   kind: 'table',
-  head: [documentCell('อ้างอิง'), documentCell('กระดาษทำการ'), documentCell('ผู้จัดทำ'), documentCell('ผู้สอบทาน'), documentCell('สถานะ')],
+  head: [
+    documentCell('อ้างอิง'),
+    documentCell('กระดาษทำการ'),
+    documentCell('ผู้จัดทำ'),
+    documentCell('ผู้สอบทาน'),
+    documentCell('สถานะ'),
+  ],
   rows: rows.map(({reference, title, preparerName, reviewerName, state}) => [
     documentCell(reference),
     documentCell(title),

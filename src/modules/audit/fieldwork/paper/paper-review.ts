@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import type {ReviewParams} from '../programme/review-method.ts'
 import {listImpairments} from '../team/impairment.store.ts'
-import {listLinkedOfficialIds, listActivePeerReviewers, listAuditUnitSigners} from './signer.store.ts'
+import {listActivePeerReviewers, listAuditUnitSigners, listLinkedOfficialIds} from './signer.store.ts'
 import {workingPaperAuthorIds} from './working-paper.ts'
 
 /**
@@ -18,7 +18,9 @@ export async function loadPaperReviewParams(
   paper: WorkingPaperTable,
   today: Day,
 ): Promise<ReviewParams> {
-  const authorIds = [...new Set([...workingPaperAuthorIds(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)])]
+  const authorIds = [
+    ...new Set([...workingPaperAuthorIds(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)]),
+  ]
   const preparerIds = [...authorIds, ...(await listLinkedOfficialIds(db, authorIds))]
   const {signers: all, withoutAccount} = await listAuditUnitSigners(db, engagement.unitId, today)
   const others = all.flatMap(({accountId, officialId}) =>

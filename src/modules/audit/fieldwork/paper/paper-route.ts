@@ -6,7 +6,7 @@ import {formGroup, type Routes} from '#web'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
-import {type WorkingPaperDetails, loadPaperWithEngagement} from './read-paper.ts'
+import {loadPaperWithEngagement, type WorkingPaperDetails} from './read-paper.ts'
 import {workingPaperPath} from './working-paper.ts'
 
 export const papersRoute = `${engagementsPath}/:id/papers`
@@ -19,7 +19,10 @@ export async function withNamesAtSigning(deps: Deps, read: WorkingPaperDetails) 
   return {read: {...read, engagement: await withAgencyNameOn(deps.db, read.engagement, day)}, unitName}
 }
 
-export const crumbsToPaper = ({engagement, paper}: Awaited<ReturnType<typeof loadPaperWithEngagement>>, t: Translate) => [
+export const crumbsToPaper = (
+  {engagement, paper}: Awaited<ReturnType<typeof loadPaperWithEngagement>>,
+  t: Translate,
+) => [
   ...workingPaperListCrumbs(engagement, t),
   {label: `${paper.reference} ${paper.title}`, href: workingPaperPath(paper)},
 ]

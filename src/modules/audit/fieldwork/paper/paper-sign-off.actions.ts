@@ -5,16 +5,27 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
 import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {isReviewer, findAvailableReviewMethod} from '../programme/review-method.ts'
+import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {composeActions} from '../stage/compose.ts'
-import {assertNotApiToken, signCheckbox} from '../stage/sign-tick.ts'
+import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
 import {loadPaperReviewParams} from './paper-review.ts'
 import {insertSignOff, reviewNotes} from './sign-off.store.ts'
-import {lockWorkingPaper, lockPaperForWriting, lockEngagementForPapers} from './working-paper.actions.ts'
-import {listWorkingPaperEvidence, listReviewNotes, workingPapers, listWorkingPaperSignOffs} from './working-paper.store.ts'
-import {workingPaperAuthorIds, canClearReviewNote, missingWorkingPaperParts, serialiseSignedPaperContent, paperSelfCheckItems} from './working-paper.ts'
+import {lockEngagementForPapers, lockPaperForWriting, lockWorkingPaper} from './working-paper.actions.ts'
+import {
+  listReviewNotes,
+  listWorkingPaperEvidence,
+  listWorkingPaperSignOffs,
+  workingPapers,
+} from './working-paper.store.ts'
+import {
+  canClearReviewNote,
+  missingWorkingPaperParts,
+  paperSelfCheckItems,
+  serialiseSignedPaperContent,
+  workingPaperAuthorIds,
+} from './working-paper.ts'
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
 
@@ -75,7 +86,10 @@ export async function reviewWorkingPaper(
   await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
-  const method = findAvailableReviewMethod(await loadPaperReviewParams(tx.db, engagement, paper, tx.today), tx.actor.accountId)
+  const method = findAvailableReviewMethod(
+    await loadPaperReviewParams(tx.db, engagement, paper, tx.today),
+    tx.actor.accountId,
+  )
   if (method === null) throw forbidden('paper.problem.noWay')
   // The 'review' permission excludes the paper's preparers, so a self-check requires the 'work' permission instead.
   tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
@@ -110,7 +124,12 @@ export const attachAndSignFields = {
   sign: signCheckbox('paper'),
 }
 
-export async function attachEvidenceAndSign(tx: Tx, engagementId: string, id: string, {files, sign}: Input<typeof attachAndSignFields>) {
+export async function attachEvidenceAndSign(
+  tx: Tx,
+  engagementId: string,
+  id: string,
+  {files, sign}: Input<typeof attachAndSignFields>,
+) {
   await composeActions(async (attempt) => {
     for (const file of files)
       await attempt(

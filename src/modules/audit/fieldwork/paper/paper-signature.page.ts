@@ -4,7 +4,12 @@ import type {SignOffTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, listReviewMethodStatuses} from '../programme/review-method.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
 import type {Sample} from './sample.ts'
-import {parseSignedContent, workingPaperTextFields, serialiseSignedPaperContent, type SignedContent} from './working-paper.ts'
+import {
+  parseSignedContent,
+  type SignedContent,
+  serialiseSignedPaperContent,
+  workingPaperTextFields,
+} from './working-paper.ts'
 
 /** Returns the first 12 characters of a hash, enough to compare by eye. The page also includes the full hash. */
 export const shortHash = (sha256: string): string => sha256.slice(0, 12)

@@ -1,6 +1,6 @@
 // Reads everything that the page and the print of one working paper need.
 import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
-import {forbidden, pluckIds, type Message, notFound, orNotFound, Refusal} from '#lib'
+import {forbidden, type Message, notFound, orNotFound, pluckIds, Refusal} from '#lib'
 import {type Ctx, idParam} from '#web'
 import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
 import {
@@ -11,17 +11,17 @@ import {
 } from '../engagement/engagement.store.ts'
 import {isTeamMember} from '../team/team.store.ts'
 import {isBarredByImpairment} from '../team/unimpaired.ts'
-import {listReferenceEnds, listCrossReferences} from './cross-reference.store.ts'
+import {listCrossReferences, listReferenceEnds} from './cross-reference.store.ts'
 import {loadPaperReviewParams} from './paper-review.ts'
 import {
-  listWorkingPaperEvidence,
   listReviewNotes,
-  procedureChoices,
+  listWorkingPaperEvidence,
   listWorkingPaperSignOffs,
+  procedureChoices,
   visibleWorkingPaper,
   type WorkingPaperRow,
 } from './working-paper.store.ts'
-import {workingPaperAuthorIds, missingWorkingPaperParts, papersReadOnlyReason} from './working-paper.ts'
+import {missingWorkingPaperParts, papersReadOnlyReason, workingPaperAuthorIds} from './working-paper.ts'
 
 /** Loads the engagement named in the URL, and whether the user may currently edit its working papers. */
 export const loadEngagementForPapers = (ctx: Ctx, deps: Deps) => loadEngagementAccess(ctx, deps, visibleEngagement)
@@ -30,7 +30,8 @@ export const loadEngagementForPapers = (ctx: Ctx, deps: Deps) => loadEngagementA
  * Loads only the header columns of the engagement named in the URL, and whether the user may currently edit its working
  * papers.
  */
-export const loadEngagementHeaderForPapers = (ctx: Ctx, deps: Deps) => loadEngagementAccess(ctx, deps, visibleEngagementHeader)
+export const loadEngagementHeaderForPapers = (ctx: Ctx, deps: Deps) =>
+  loadEngagementAccess(ctx, deps, visibleEngagementHeader)
 
 async function loadEngagementAccess<E extends EngagementHeader>(
   ctx: Ctx,
@@ -90,7 +91,9 @@ export async function loadWorkingPaperDetails(ctx: Ctx, deps: Deps) {
     paper,
     evidence,
     references,
-    ends: new Map((await listReferenceEnds(db, ctx.state.caller.ability, engagement.id, ends)).map((end) => [end.id, end])),
+    ends: new Map(
+      (await listReferenceEnds(db, ctx.state.caller.ability, engagement.id, ends)).map((end) => [end.id, end]),
+    ),
     notes: await listReviewNotes(db, paper.id),
     signatures: await listWorkingPaperSignOffs(db, paper.id),
     asked: await loadPaperReviewParams(db, engagement, paper, clock.today()),

@@ -2,7 +2,7 @@ import {literalMessage} from '#services/briefing'
 import type {ReadTasks, Task} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
-import {papersToReview, listProgrammesWithSignOffs} from './to-review.store.ts'
+import {listProgrammesWithSignOffs, papersToReview} from './to-review.store.ts'
 import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from './working-paper.ts'
 
 export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {

@@ -13,7 +13,10 @@ export const populationFromForm = ({population, count, lines}: SampleInput): Sam
     ? {population, count: count ?? 0, source: null, lines: null}
     : withValidatedCount({population, source: null, lines}, 'lines')
 
-function withValidatedCount(population: Omit<SamplePopulation, 'count'> & {lines: string[]}, field: string): SamplePopulation {
+function withValidatedCount(
+  population: Omit<SamplePopulation, 'count'> & {lines: string[]},
+  field: string,
+): SamplePopulation {
   const count = population.lines.length
   if (count === 0) throw invalidField(field, 'paper.problem.noLines')
   if (count > maxPopulationLines) throw invalidField(field, 'paper.problem.tooManyLines', {count: maxPopulationLines})

@@ -2,16 +2,16 @@ import {type Caller, can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {buildAuditImportTarget} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
-import type {ImportParameters, ImportHandler} from '#services/imports'
+import type {ImportHandler, ImportParameters} from '#services/imports'
 import {calculatePlannedSampleSize} from '../../analytics/sampling/plan.fields.ts'
-import {ownSampleKey, findTickSheet, replaceTickSheet} from '../../analytics/sampling/tick-sheet.ts'
+import {findTickSheet, ownSampleKey, replaceTickSheet} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatSampleSummary} from './paper-signature.page.ts'
-import {drawSample, hashOfLines, type Sample, parseStoredSample} from './sample.ts'
-import {type SamplePopulation, populationForm, populationFromTable} from './sample-params.ts'
+import {drawSample, hashOfLines, parseStoredSample, type Sample} from './sample.ts'
+import {populationForm, populationFromTable, type SamplePopulation} from './sample-params.ts'
 import type {WorkingPaperTable} from './tables.ts'
 import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
-import {workingPapers, visibleWorkingPaper} from './working-paper.store.ts'
+import {visibleWorkingPaper, workingPapers} from './working-paper.store.ts'
 import {workingPaperPath} from './working-paper.ts'
 
 /** The options for drawing a sample. If `size` is null, it is calculated from the sampling plan. */
@@ -31,10 +31,16 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Imp
   return {
     office: {area: 'audit', unitId: paper.unitId},
     from: {label: 'paper.sample.draw', href: `${workingPaperPath(paper)}/sample`},
-    form: {...populationForm(column), target: {...buildAuditImportTarget(fiscalYear), agency: await agencyTarget(db, agencyId)}},
+    form: {
+      ...populationForm(column),
+      target: {...buildAuditImportTarget(fiscalYear), agency: await agencyTarget(db, agencyId)},
+    },
     atOnce: true,
     async take(tx, {name}, table) {
-      await drawWorkingPaperSample(tx, id, paperId, {...populationFromTable(table, name), ...readJson<DrawOptions>(drawing)})
+      await drawWorkingPaperSample(tx, id, paperId, {
+        ...populationFromTable(table, name),
+        ...readJson<DrawOptions>(drawing),
+      })
       return {location: workingPaperPath(paper), flash: {key: 'paper.said.sampled'}}
     },
   }

@@ -6,7 +6,7 @@ import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {samplingPlanFields} from '../../analytics/sampling/plan.fields.ts'
-import {maxPopulationSize, maxPopulationLines, sampleMethods} from './sample.ts'
+import {maxPopulationLines, maxPopulationSize, sampleMethods} from './sample.ts'
 
 const texts = (name: string) => ({label: `paper.sample.${name}`, help: `paper.sample.${name}Help`})
 

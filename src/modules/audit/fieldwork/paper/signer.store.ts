@@ -10,7 +10,12 @@ type Role = 'chief-auditor' | 'auditor'
  * Lists the auditors that the personnel register posts to a unit. `signers` have an account with one of `roles` on
  * `day`, and `withoutAccount` holds the official ids of the rest.
  */
-export async function listAuditUnitSigners(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
+export async function listAuditUnitSigners(
+  db: Reader,
+  unitId: string,
+  day: Day,
+  roles: Role[] = ['chief-auditor', 'auditor'],
+) {
   const rows = await postedAuditors(db)
     .leftJoin('account', (join) =>
       join

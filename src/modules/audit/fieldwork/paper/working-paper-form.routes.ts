@@ -18,16 +18,39 @@ import {optionalTickedValues, problemAt} from '#web/fields'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
 import {listAgencySentFiles} from './evidence.store.ts'
-import {maxAgencyFiles, formatEvidenceOrigin} from './evidence-sent.ts'
+import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {loadPaperReviewParams} from './paper-review.ts'
-import {workingPaperForms, paperRoute, papersRoute} from './paper-route.ts'
-import {attachAndSignFields, attachEvidenceAndSign, reviewWorkingPaper, signWorkingPaper} from './paper-sign-off.actions.ts'
-import {type EngagementPaperAccess, loadEngagementHeaderForPapers, loadEngagementForPapers, loadPaperWithEngagement, loadWorkingPaper, assertCanEditPapers} from './read-paper.ts'
-import {addAddendum, editWorkingPaper, createWorkingPaper, workingPaperWithdrawal} from './working-paper.actions.ts'
+import {paperRoute, papersRoute, workingPaperForms} from './paper-route.ts'
+import {
+  attachAndSignFields,
+  attachEvidenceAndSign,
+  reviewWorkingPaper,
+  signWorkingPaper,
+} from './paper-sign-off.actions.ts'
+import {
+  assertCanEditPapers,
+  type EngagementPaperAccess,
+  loadEngagementForPapers,
+  loadEngagementHeaderForPapers,
+  loadPaperWithEngagement,
+  loadWorkingPaper,
+} from './read-paper.ts'
+import {addAddendum, createWorkingPaper, editWorkingPaper, workingPaperWithdrawal} from './working-paper.actions.ts'
 import {workingPaperFields} from './working-paper.fields.ts'
-import {listWorkingPaperEvidence, lastWorkingPaperReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
-import {workingPaperTextFields, nextWorkingPaperReference, workingPaperPath, workingPapersPath, paperSelfCheckItems} from './working-paper.ts'
+import {
+  lastWorkingPaperReference,
+  listWorkingPaperEvidence,
+  procedureChoices,
+  type WorkingPaperRow,
+} from './working-paper.store.ts'
+import {
+  nextWorkingPaperReference,
+  paperSelfCheckItems,
+  workingPaperPath,
+  workingPapersPath,
+  workingPaperTextFields,
+} from './working-paper.ts'
 
 const fields = {...workingPaperFields, ...attachAndSignFields}
 
@@ -36,7 +59,9 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertCanEditPapers,
     fields,
     check: (input: Partial<Input<typeof fields>>) =>
-      workingPaperTextFields.filter((part) => input.sign && input[part] === null).map((part) => problemAt(part, 'form.required')),
+      workingPaperTextFields
+        .filter((part) => input.sign && input[part] === null)
+        .map((part) => problemAt(part, 'form.required')),
     async widgets({engagement}: EngagementPaperAccess) {
       const procedures = await procedureChoices(deps.db, engagement.id)
       return {
@@ -155,7 +180,8 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
         verb: t('paper.review.sign'),
       }
     },
-    run: (tx, {engagement, paper}, input, {version}) => reviewWorkingPaper(tx, engagement.id, paper.id, {...input, version}),
+    run: (tx, {engagement, paper}, input, {version}) =>
+      reviewWorkingPaper(tx, engagement.id, paper.id, {...input, version}),
   })
 }
 

@@ -7,18 +7,35 @@ import {
   deleteReference,
   deleteReferencesTo,
   insertReference,
-  listReferenceEnds,
   listCrossReferences,
+  listReferenceEnds,
 } from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
-import {listWorkingPaperEvidence, listReviewNotes, workingPapers, procedureChoices, listWorkingPaperSignOffs, rejectDuplicateReference} from './working-paper.store.ts'
-import {parseAddenda, workingPaperAuthorIds, referenceSortKey, acceptsAddenda, papersReadOnlyReason} from './working-paper.ts'
+import {
+  listReviewNotes,
+  listWorkingPaperEvidence,
+  listWorkingPaperSignOffs,
+  procedureChoices,
+  rejectDuplicateReference,
+  workingPapers,
+} from './working-paper.store.ts'
+import {
+  acceptsAddenda,
+  papersReadOnlyReason,
+  parseAddenda,
+  referenceSortKey,
+  workingPaperAuthorIds,
+} from './working-paper.ts'
 
 /**
  * Locks an engagement and checks that its working papers can currently be edited.
  * @throws Refusal not-found, forbidden; conflict: the engagement's status does not allow editing
  */
-export async function lockEngagementForPapers(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
+export async function lockEngagementForPapers(
+  tx: Tx,
+  id: string,
+  action: Action<'Engagement'>,
+): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
   const why = papersReadOnlyReason(row)
   if (why) throw new Refusal('conflict', why)
@@ -71,7 +88,9 @@ export async function updatePaperAsDraft(
   const me = tx.actor.accountId
   const authorIds = [...new Set([...workingPaperAuthorIds(paper), ...(me === null ? [] : [me])])]
   const drafted = {state: 'draft', reviewerId: null, preparedOn: null, editedById: me} as const
-  return rejectDuplicateReference(() => workingPapers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(authorIds)}))
+  return rejectDuplicateReference(() =>
+    workingPapers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(authorIds)}),
+  )
 }
 
 /**
@@ -140,7 +159,10 @@ export const workingPaperWithdrawal = workingPapers.withdrawal({
   version: 'none',
   async apply(tx, paper) {
     if ((await listWorkingPaperSignOffs(tx.db, paper.id)).length > 0) throw conflict('paper.problem.signedOnce')
-    const belongings = [...(await listWorkingPaperEvidence(tx.db, paper.id)), ...(await listReviewNotes(tx.db, paper.id))]
+    const belongings = [
+      ...(await listWorkingPaperEvidence(tx.db, paper.id)),
+      ...(await listReviewNotes(tx.db, paper.id)),
+    ]
     if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
     if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
     await deleteReferencesTo(tx.db, paper.engagementId, paper.id)
@@ -206,7 +228,12 @@ export async function addCrossReference(tx: Tx, engagementId: string, fromId: st
 }
 
 /** Removes the cross-reference between two records, in either direction. */
-export async function removeCrossReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
+export async function removeCrossReference(
+  tx: Tx,
+  engagementId: string,
+  oneId: string,
+  otherId: string,
+): Promise<void> {
   const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
   await requireTeamMember(tx, engagement)
   const row = (await listCrossReferences(tx.db, engagementId, [oneId])).find(
@@ -215,5 +242,8 @@ export async function removeCrossReference(tx: Tx, engagementId: string, oneId: 
   if (!row) throw conflict('paper.problem.notReferenced')
   const [other] = await listReferenceEnds(tx.db, tx.ability, engagementId, [otherId])
   await deleteReference(tx.db, row)
-  tx.record({...crossReferenceEvent('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
+  tx.record({
+    ...crossReferenceEvent('unlinked', row),
+    before: {linkedTo: other ? `${other.label} ${other.title}` : otherId},
+  })
 }

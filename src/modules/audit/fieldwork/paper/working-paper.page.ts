@@ -1,21 +1,21 @@
 import {can, type Translate} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
-import {isReviewer, findAvailableReviewMethod} from '../programme/review-method.ts'
+import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {buildCrossReferenceItems, referencesPath} from './cross-reference.page.ts'
-import {workingPaperListCrumbs, workingPaperBadge} from './paper-index.page.ts'
-import {reviewMethodRows, formatSampleSummary, shortHash, buildPaperSignatureRows} from './paper-signature.page.ts'
+import {workingPaperBadge, workingPaperListCrumbs} from './paper-index.page.ts'
+import {buildPaperSignatureRows, formatSampleSummary, reviewMethodRows, shortHash} from './paper-signature.page.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
 import {parseStoredSample} from './sample.ts'
 import {
-  workingPaperTextFields,
-  canClearReviewNote,
-  missingWorkingPaperParts,
-  workingPaperPath,
-  signatureCoversEvidence,
-  formatAddenda,
   acceptsAddenda,
+  canClearReviewNote,
+  formatAddenda,
+  missingWorkingPaperParts,
   papersReadOnlyReason,
+  signatureCoversEvidence,
+  workingPaperPath,
+  workingPaperTextFields,
 } from './working-paper.ts'
 
 type Reader = PageReader & {accountId: string | null}
@@ -38,7 +38,8 @@ export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimel
     facts: buildFactRows(read, t),
     texts: workingPaperTextFields.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
     addenda: formatAddenda(paper, t),
-    addAddendum: acceptsAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,
+    addAddendum:
+      acceptsAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,
     sample: buildSampleView(read, path, t),
     drawSample: writes ? `${path}/sample` : null,
     evidence: evidenceRows(read, path, t),
@@ -190,7 +191,6 @@ function evidenceRows({evidence, signatures, writes}: WorkingPaperDetails, path:
           : null,
     }))
 }
-
 
 type Note = WorkingPaperDetails['notes'][number]
 type NoteReader = {accountId: string | null; reviews: boolean; t: Translate}

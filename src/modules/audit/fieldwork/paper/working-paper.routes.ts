@@ -5,20 +5,32 @@ import {loadOfficeNames} from '#services/approvals'
 import {showDocument, showDraftDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, getPageReader, show} from '#web'
-import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/in-paper.page.ts'
+import {type Ctx, correctionReason, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
+import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/attached-results.page.ts'
 import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
 import {notesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {formatReferenceEnd, referenceEndPath} from './cross-reference.page.ts'
-import {type ReferenceEnd, listReferenceEnds} from './cross-reference.store.ts'
-import {workingPaperListCrumbs, type PaperFilter, workingPapersPage} from './paper-index.page.ts'
-import {listAllWorkingPapers, countWorkingPapersByState, listWorkingPapers, selectWorkingPaperCounts, papersPageSize} from './paper-list.store.ts'
+import {listReferenceEnds, type ReferenceEnd} from './cross-reference.store.ts'
+import {type PaperFilter, workingPaperListCrumbs, workingPapersPage} from './paper-index.page.ts'
+import {
+  countWorkingPapersByState,
+  listAllWorkingPapers,
+  listWorkingPapers,
+  papersPageSize,
+  selectWorkingPaperCounts,
+} from './paper-list.store.ts'
 import {buildPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
-import {workingPaperForms, paperRoute, papersRoute, withNamesAtSigning} from './paper-route.ts'
+import {paperRoute, papersRoute, withNamesAtSigning, workingPaperForms} from './paper-route.ts'
 import {addReviewNote, answerReviewNote, clearReviewNote, withdrawReviewNote} from './paper-sign-off.actions.ts'
-import {loadEngagementHeaderForPapers, loadEngagementForPapers, loadPaperWithEngagement, loadWorkingPaperDetails, assertCanEditPapers} from './read-paper.ts'
+import {
+  assertCanEditPapers,
+  loadEngagementForPapers,
+  loadEngagementHeaderForPapers,
+  loadPaperWithEngagement,
+  loadWorkingPaperDetails,
+} from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
 import {addCrossReference, removeCrossReference} from './working-paper.actions.ts'
 import {workingPaperPage} from './working-paper.page.ts'

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, insertOrRefuse, buildNameLookup, type Reader, visible} from '#core'
+import {type Ability, buildNameLookup, entity, insertOrRefuse, type Reader, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 

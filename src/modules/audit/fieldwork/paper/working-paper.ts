@@ -22,7 +22,11 @@ export const workingPaperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'en
 export const tickSheetPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
   `${workingPaperPath(paper)}/ticks/${key}`
 
-export const workingPaperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
+export const workingPaperStates = [
+  'draft',
+  'prepared',
+  'reviewed',
+] as const satisfies readonly WorkingPaperTable['state'][]
 
 /**
  * Returns the reason why an engagement's working papers cannot be edited now. Returns null from the start of fieldwork
@@ -148,7 +152,6 @@ export const workingPaperAuthorIds = ({hands}: Pick<WorkingPaperTable, 'hands'>)
  * `paper.check.<key>`.
  */
 export const paperSelfCheckItems = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
-
 
 /** Whether a user may clear a review note: only its author or another reviewer may. */
 export const canClearReviewNote = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>

@@ -4,7 +4,12 @@ import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 
 /** An engagement's scheduled periods, planned months and person-days. `auditors` is the size of its team. */
-export type EngagementTiming = {slots: readonly DateSpan[]; months: readonly DateSpan[]; personDays: number; auditors: number}
+export type EngagementTiming = {
+  slots: readonly DateSpan[]
+  months: readonly DateSpan[]
+  personDays: number
+  auditors: number
+}
 
 /** An engagement's remaining working days, sorted and never empty. `basis` is what they were derived from. */
 export type RemainingWorkPeriod = {basis: 'slots' | 'months' | 'person-days'; days: Day[]}
@@ -14,7 +19,11 @@ export type RemainingWorkPeriod = {basis: 'slots' | 'months' | 'person-days'; da
  * the annual plan. If those have passed too, uses as many working days from today as the team needs for the
  * person-days.
  */
-export function calculateRemainingWorkPeriod(timing: EngagementTiming, today: Day, calendar: Calendar): RemainingWorkPeriod {
+export function calculateRemainingWorkPeriod(
+  timing: EngagementTiming,
+  today: Day,
+  calendar: Calendar,
+): RemainingWorkPeriod {
   // In years without a holiday table, every weekday counts as a working day.
   const isOpen = (day: Day) => isWorkingDay(day, calendar) !== false
   for (const basis of ['slots', 'months'] as const) {
@@ -38,7 +47,10 @@ function listDaysInSpan({fromDay, toDay}: DateSpan): Day[] {
  * original due date. The original order is kept, procedures with the same date stay together, and undated procedures
  * follow one by one.
  */
-export function spreadDueDates(before: readonly (Day | null)[], {days}: Pick<RemainingWorkPeriod, 'days'>): (Day | null)[] {
+export function spreadDueDates(
+  before: readonly (Day | null)[],
+  {days}: Pick<RemainingWorkPeriod, 'days'>,
+): (Day | null)[] {
   const dated = [...new Set(before.filter((day) => day !== null))].sort()
   let last = dated.length
   const turns = before.map((day) => (day === null ? ++last : dated.indexOf(day) + 1))

@@ -1,21 +1,31 @@
 // View models for the procedure library's page, and for the page that copies library procedures into a work programme.
 
 import {can, canSome, type Translate} from '#core'
-import {callout, confirmButton, formModel, type PageReader, pageHead, buildPager, type ShownForm, withQuery} from '#web'
+import {buildPager, callout, confirmButton, formModel, type PageReader, pageHead, type ShownForm, withQuery} from '#web'
 import {encodeUniverseCursor} from '../../planning/universe/auditable.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {RemainingWorkPeriod} from './due-days.ts'
-import {type ProcedureTexts, programmePath, isSameProcedure} from './procedure.ts'
+import {isSameProcedure, type ProcedureTexts, programmePath} from './procedure.ts'
 import {procedureLibraryPageSize} from './procedure-template.store.ts'
-import {libraryFilterParams, type LibraryFilter, procedureLibraryPath, procedureTemplatePath} from './procedure-template.ts'
-import {programmeCrumbs} from './programme-reading.ts'
+import {
+  type LibraryFilter,
+  libraryFilterParams,
+  procedureLibraryPath,
+  procedureTemplatePath,
+} from './procedure-template.ts'
+import {programmeCrumbs} from './programme-loaders.ts'
 
 type LibrarySearchResult = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
 /** Builds the search box and subject filter shared by the library page and the copy page. */
-function buildSearchAndFilters(action: string, {filter, subjects}: LibrarySearchResult, withState: boolean, t: Translate) {
+function buildSearchAndFilters(
+  action: string,
+  {filter, subjects}: LibrarySearchResult,
+  withState: boolean,
+  t: Translate,
+) {
   const {text, subject, withdrawn} = filter
   const hiddenFields = (without: string) =>
     libraryFilterParams(filter)
@@ -78,7 +88,10 @@ export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: bool
   const shown = rows.slice(0, procedureLibraryPageSize)
   const last = shown.at(-1)
   const fields = libraryFilterParams(filter)
-  const next = rows.length > procedureLibraryPageSize && last ? withQuery(procedureLibraryPath, [...fields, ['after', encodeUniverseCursor(last)]]) : null
+  const next =
+    rows.length > procedureLibraryPageSize && last
+      ? withQuery(procedureLibraryPath, [...fields, ['after', encodeUniverseCursor(last)]])
+      : null
   const narrowed = fields.length > 0
   const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${procedureLibraryPath}/new` : null
   return {
@@ -140,12 +153,19 @@ export const formatDuePeriodNote = (period: RemainingWorkPeriod | null, t: Trans
     : t('programme.period.over')
 
 /** Builds checkbox options for the library procedures that the work programme does not have yet. */
-export const libraryProcedureOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
+export const libraryProcedureOptions = (
+  rows: readonly ProcedureTemplateTable[],
+  procedures: readonly ProcedureTexts[],
+) =>
   rows
     .filter((row) => !procedures.some((there) => isSameProcedure(there, row)))
     .map((row) => ({value: row.id, label: `${row.subject} – ${row.purpose}`, help: row.what}))
 
-type CopyPageData = LibrarySearchResult & {engagement: EngagementRow; period: RemainingWorkPeriod | null; procedures: readonly ProcedureTexts[]}
+type CopyPageData = LibrarySearchResult & {
+  engagement: EngagementRow
+  period: RemainingWorkPeriod | null
+  procedures: readonly ProcedureTexts[]
+}
 
 export function copyProceduresPage(found: CopyPageData, {form, state}: ShownForm, t: Translate) {
   const {engagement, rows, procedures, total} = found

@@ -1,21 +1,35 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, loadById, type Routes, getPageReader} from '#web'
+import {type Ctx, formGroup, getPageReader, loadById, type Routes} from '#web'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {parseUniverseCursor} from '../../planning/universe/auditable.ts'
 import {procedureLibraryPage} from './library.page.ts'
 import {procedureTemplateFields} from './procedure.fields.ts'
-import {addProcedureTemplate, changeProcedureTemplate, setProcedureTemplateWithdrawn} from './procedure-template.actions.ts'
-import {countProcedureTemplates, procedureTemplates, listProcedureTemplates, procedureLibraryPageSize, listProcedureTemplateSubjects} from './procedure-template.store.ts'
+import {
+  addProcedureTemplate,
+  changeProcedureTemplate,
+  setProcedureTemplateWithdrawn,
+} from './procedure-template.actions.ts'
+import {
+  countProcedureTemplates,
+  listProcedureTemplateSubjects,
+  listProcedureTemplates,
+  procedureLibraryPageSize,
+  procedureTemplates,
+} from './procedure-template.store.ts'
 import {procedureLibraryPath, readLibraryFilter} from './procedure-template.ts'
 
 const templateRoute = `${procedureLibraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function procedureLibraryRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: procedureLibraryPath, view: 'audit/procedure/index', page: (ctx) => loadLibrary(ctx, deps)})
+  listRoutes(router, deps, {
+    path: procedureLibraryPath,
+    view: 'audit/procedure/index',
+    page: (ctx) => loadLibrary(ctx, deps),
+  })
   const form = formGroup(router, deps, {
     messages: 'programme',
     above: (_, t) => [{label: t('programme.library.title'), href: procedureLibraryPath}],

@@ -4,8 +4,12 @@ import {sortKey} from '#thai'
 import {appendProceduresFromSource, lockProgrammeEngagement} from './procedure.actions.ts'
 import type {ProcedureTemplateInput} from './procedure.fields.ts'
 import {auditProcedures} from './procedure.store.ts'
-import {pickProcedureTexts, type ProcedureTexts} from './procedure.ts'
-import {procedureTemplates, findDuplicateProcedureTemplate, visibleProcedureTemplates} from './procedure-template.store.ts'
+import {type ProcedureTexts, pickProcedureTexts} from './procedure.ts'
+import {
+  findDuplicateProcedureTemplate,
+  procedureTemplates,
+  visibleProcedureTemplates,
+} from './procedure-template.store.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
 export async function addProcedureTemplate(tx: Tx, unitId: string, input: ProcedureTexts): Promise<string> {
@@ -19,7 +23,11 @@ export async function addProcedureTemplate(tx: Tx, unitId: string, input: Proced
  * Changes a procedure in the library. Work programmes that copied it earlier are not affected.
  * @throws Refusal conflict, with the current row as `theirs`: the procedure has changed meanwhile
  */
-export async function changeProcedureTemplate(tx: Tx, id: string, {version, ...input}: ProcedureTemplateInput): Promise<void> {
+export async function changeProcedureTemplate(
+  tx: Tx,
+  id: string,
+  {version, ...input}: ProcedureTemplateInput,
+): Promise<void> {
   const row = await procedureTemplates.lockForUpdate(tx, id, 'edit', version)
   const same = await findDuplicateProcedureTemplate(tx.db, row.unitId, input)
   if (same && same.id !== id) throw conflict('programme.problem.inLibrary')
@@ -33,7 +41,8 @@ export async function changeProcedureTemplate(tx: Tx, id: string, {version, ...i
 export async function setProcedureTemplateWithdrawn(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
   const row = await procedureTemplates.lockForUpdate(tx, id, 'edit', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')
-  if (!withdrawn && (await findDuplicateProcedureTemplate(tx.db, row.unitId, row))) throw conflict('programme.problem.inLibrary')
+  if (!withdrawn && (await findDuplicateProcedureTemplate(tx.db, row.unitId, row)))
+    throw conflict('programme.problem.inLibrary')
   await procedureTemplates.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')
 }
 

@@ -1,5 +1,5 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, entity, columnMatchesSearch, type Reader, visible} from '#core'
+import {type Ability, columnMatchesSearch, entity, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {ProcedureTexts} from './procedure.ts'
 import {type LibraryFilter, procedureLibraryPath} from './procedure-template.ts'
@@ -68,7 +68,11 @@ export async function countProcedureTemplates(db: Reader, ability: Ability, filt
 }
 
 /** Lists the distinct subjects in the procedure library, sorted. */
-export async function listProcedureTemplateSubjects(db: Reader, ability: Ability, withdrawn: boolean): Promise<string[]> {
+export async function listProcedureTemplateSubjects(
+  db: Reader,
+  ability: Ability,
+  withdrawn: boolean,
+): Promise<string[]> {
   const rows = await templates(db, ability)
     .select(['subject', 'sortKey'])
     .distinct()
@@ -85,7 +89,13 @@ export const visibleProcedureTemplates = (
   ability: Ability,
   ids: readonly string[],
 ): Promise<ProcedureTemplateTable[]> =>
-  procedureTemplates.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
+  procedureTemplates
+    .all(db, ability)
+    .where('id', 'in', ids)
+    .where('withdrawn', '=', 0)
+    .orderBy('sortKey')
+    .orderBy('id')
+    .execute()
 
 /** Finds an active library procedure with the same subject and description. */
 export const findDuplicateProcedureTemplate = (db: Reader, unitId: string, {subject, what}: ProcedureTexts) =>

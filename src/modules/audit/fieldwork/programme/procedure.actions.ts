@@ -13,14 +13,14 @@ import {unlinkProcedure} from '../matrix/matrix.store.ts'
 import {spreadDueDates} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
-  findEarlierProgramme,
-  countProcedurePapers,
-  loadRemainingWorkPeriod,
-  updateProcedurePosition,
   auditProcedures,
+  countProcedurePapers,
+  findEarlierProgramme,
+  loadRemainingWorkPeriod,
   recordProgrammeEvent,
+  updateProcedurePosition,
 } from './procedure.store.ts'
-import {procedureAuthorIds, pickProcedureTexts, type ProcedureTexts, isSameProcedure} from './procedure.ts'
+import {isSameProcedure, type ProcedureTexts, pickProcedureTexts, procedureAuthorIds} from './procedure.ts'
 import {activateProgrammeIfReady} from './programme-review.actions.ts'
 
 /**
@@ -166,7 +166,12 @@ export async function appendProcedures(
   const days = period ? spreadDueDates(before, period) : []
   const next = (present.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
-  const rows = missing.map((each, at) => ({...pickProcedureTexts(each), ...own, position: next + at, dueOn: days[at] ?? null}))
+  const rows = missing.map((each, at) => ({
+    ...pickProcedureTexts(each),
+    ...own,
+    position: next + at,
+    dueOn: days[at] ?? null,
+  }))
   await auditProcedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
   return missing.length
 }

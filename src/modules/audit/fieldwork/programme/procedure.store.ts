@@ -7,7 +7,7 @@ import {listFiscalYearMonths} from '../../planning/schedule/working-time.ts'
 import {type EarlierEngagement, earlierEngagementQuery, hasSameSubject} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {isActiveOnOrAfter} from '../team/team.ts'
-import {type RemainingWorkPeriod, calculateRemainingWorkPeriod} from './due-days.ts'
+import {calculateRemainingWorkPeriod, type RemainingWorkPeriod} from './due-days.ts'
 
 export const auditProcedures = withEvents('auditProcedure', {
   subject: 'Engagement',
@@ -57,7 +57,11 @@ export function findEarlierProgramme(db: Reader, engagement: EngagementTable): P
 }
 
 /** The working days that an engagement has left. Null once its fieldwork has ended. */
-export async function loadRemainingWorkPeriod(db: Reader, engagement: EngagementTable, today: Day): Promise<RemainingWorkPeriod | null> {
+export async function loadRemainingWorkPeriod(
+  db: Reader,
+  engagement: EngagementTable,
+  today: Day,
+): Promise<RemainingWorkPeriod | null> {
   const {id, fiscalYear, planItemId, personDays, fieldworkEndedOn} = engagement
   if (fieldworkEndedOn !== null) return null
   const slots = await db
@@ -68,7 +72,9 @@ export async function loadRemainingWorkPeriod(db: Reader, engagement: Engagement
   const members = await db.selectFrom('engagementMember').select('toDay').where('engagementId', '=', id).execute()
   const planned = await findApprovedPlanItem(db, planItemId ?? id)
   const chosen = readJson(planned?.item.months ?? '[]')
-  const months = listFiscalYearMonths(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) => chosen.includes(month))
+  const months = listFiscalYearMonths(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) =>
+    chosen.includes(month),
+  )
   const auditors = members.filter((each) => isActiveOnOrAfter(each, today)).length
   return calculateRemainingWorkPeriod({slots, months, personDays, auditors}, today, await holidayCalendar(db))
 }

@@ -3,7 +3,7 @@
 
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {lockOpenEngagement, lockEngagementForTeam} from '../engagement/engagement.actions.ts'
+import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {hasReachedState, nextEngagementState} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
@@ -14,7 +14,13 @@ import {insertSignOff} from '../paper/sign-off.store.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {recordProgrammeEvent} from './procedure.store.ts'
 import {currentProgrammeContent} from './programme.ts'
-import {programmeSelfCheckItems, programmeVersionNumber, programmeFingerprint, programmeState, requireReviewMethod} from './programme-review.ts'
+import {
+  programmeFingerprint,
+  programmeSelfCheckItems,
+  programmeState,
+  programmeVersionNumber,
+  requireReviewMethod,
+} from './programme-review.ts'
 import {loadProgrammeReviewParams} from './review-people.ts'
 
 type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffMethod}
@@ -57,7 +63,11 @@ export type ProgrammeReturnInput = {note: string; content: string}
  * @throws Refusal not-found; forbidden: the actor is not a reviewer, is an author, or is impaired; conflict: the
  * programme has changed since it was shown, is not submitted or is already signed, or it is too early for a self-check
  */
-export async function reviewProgramme(tx: Tx, id: string, {note, checks, content}: ProgrammeReviewInput): Promise<void> {
+export async function reviewProgramme(
+  tx: Tx,
+  id: string,
+  {note, checks, content}: ProgrammeReviewInput,
+): Promise<void> {
   const {engagement, file, way} = await lockForReview(tx, id, content)
   const missing = way === 'second-look' && programmeSelfCheckItems.some((item) => !checks.includes(item))
   if (missing) throw invalidField('checks', 'programme.problem.checklist')

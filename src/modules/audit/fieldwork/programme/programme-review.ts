@@ -6,7 +6,12 @@ import type {SignOffTable} from '../engagement/tables.ts'
 import {matrixRowAuthorIds} from '../matrix/matrix.ts'
 import {procedureAuthorIds} from './procedure.ts'
 import {currentProgrammeContent, findProgrammeApproval, type SignableProgramme} from './programme.ts'
-import {type ReviewMethod, type ReviewParams, findAvailableReviewMethod, listReviewMethodStatuses} from './review-method.ts'
+import {
+  findAvailableReviewMethod,
+  listReviewMethodStatuses,
+  type ReviewMethod,
+  type ReviewParams,
+} from './review-method.ts'
 
 /**
  * The checklist for a self-check, in which an auditor reviews their own work programme. The labels have the message
@@ -39,7 +44,10 @@ export function findProgrammeReturn(signed: SignableProgramme): SignOffTable | u
 /** Lists the accounts that wrote part of the work programme or its matrix, or signed it as preparer. */
 export function programmePreparerIds(signed: SignableProgramme): string[] {
   const submitted = findProgrammeSubmission(signed)
-  const drafters = [...signed.procedures.flatMap(procedureAuthorIds), ...(signed.matrix ?? []).flatMap(matrixRowAuthorIds)]
+  const drafters = [
+    ...signed.procedures.flatMap(procedureAuthorIds),
+    ...(signed.matrix ?? []).flatMap(matrixRowAuthorIds),
+  ]
   return [...new Set([...drafters, ...(submitted?.accountId ? [submitted.accountId] : [])])]
 }
 
@@ -74,7 +82,11 @@ export const programmeFingerprint = (signed: Omit<SignableProgramme, 'signOffs'>
  * @throws Refusal conflict: the programme is not submitted or is already signed, or it is too early for a self-check;
  * forbidden: the user is an author or is not a reviewer
  */
-export function requireReviewMethod(signed: SignableProgramme, params: ReviewParams, accountId: string | null): ReviewMethod {
+export function requireReviewMethod(
+  signed: SignableProgramme,
+  params: ReviewParams,
+  accountId: string | null,
+): ReviewMethod {
   const state = programmeState(signed)
   if (state === 'approved') throw conflict('programme.problem.signedAlready')
   if (state !== 'submitted') throw conflict('programme.problem.notSubmitted')

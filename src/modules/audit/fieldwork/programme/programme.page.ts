@@ -3,22 +3,40 @@ import {can, canSome, type Translate} from '#core'
 import {newId, readJson} from '#lib'
 import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
 import type {EarlierEngagement} from '../engagement/earlier.store.ts'
-import {engagementPath, hasReachedState, isConsulting, isEngagementOver, nextEngagementState} from '../engagement/engagement.ts'
+import {
+  engagementPath,
+  hasReachedState,
+  isConsulting,
+  isEngagementOver,
+  nextEngagementState,
+} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {matrixRowLink} from '../matrix/matrix-text.ts'
-import {workingPapersPath, papersReadOnlyReason} from '../paper/working-paper.ts'
+import {papersReadOnlyReason, workingPapersPath} from '../paper/working-paper.ts'
 import type {RemainingWorkPeriod} from './due-days.ts'
 import {formatDuePeriodNote} from './library.page.ts'
-import {type ProcedureProgress, procedurePath, programmePath, calculateProcedureProgress, isSameProcedure} from './procedure.ts'
+import {
+  calculateProcedureProgress,
+  isSameProcedure,
+  type ProcedureProgress,
+  procedurePath,
+  programmePath,
+} from './procedure.ts'
 import {procedureLibraryPath} from './procedure-template.ts'
 import {currentProgrammeContent} from './programme.ts'
-import {crumbsToEngagement, type EngagementWithFile, canWorkOnEngagement} from './programme-reading.ts'
-import {type ProgrammeState, programmePreparerIds, programmeSignOffs, programmeState, findProgrammeReturn} from './programme-review.ts'
-import {type ReviewParams, findAvailableReviewMethod, listReviewMethodStatuses} from './review-method.ts'
+import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithFile} from './programme-loaders.ts'
+import {
+  findProgrammeReturn,
+  type ProgrammeState,
+  programmePreparerIds,
+  programmeSignOffs,
+  programmeState,
+} from './programme-review.ts'
+import {findAvailableReviewMethod, listReviewMethodStatuses, type ReviewParams} from './review-method.ts'
 
 /** Lists the work programme's signatures, latest first, each marked with whether it is valid for the current text. */
 function buildSignatureRows(file: EngagementFile, t: Translate) {
@@ -131,7 +149,8 @@ const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatus
  * another page.
  */
 const canTakeEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
-  nextEngagementState(file.engagement) === 'programme-approved' && listEngagementBlockers('programme-approved', file, today).length === 0
+  nextEngagementState(file.engagement) === 'programme-approved' &&
+  listEngagementBlockers('programme-approved', file, today).length === 0
 
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.

@@ -5,36 +5,45 @@ import {toBlockViews} from '#services/approvals'
 import {showDocument, showDraftDocument} from '#services/documents'
 import {loadSignerNotes} from '#services/from-paper'
 import {cleanText} from '#thai'
-import {type Ctx, field, formGroup, type Routes, getPageReader, show, translatorFor, withdrawalButton} from '#web'
+import {type Ctx, field, formGroup, getPageReader, type Routes, show, translatorFor, withdrawalButton} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {calloutLines, notesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
+import {calloutLines, loadRecordWarningNotes, notesForSigner} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, hasReachedState} from '../engagement/engagement.ts'
 import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
-import {isEngagementPlanDraft, engagementPlanSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
+import {engagementPlanSheet, isEngagementPlanDraft, programmeSheet} from '../engagement/engagement-plan.paper.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
-import {assertNotApiToken, signCheckbox} from '../stage/sign-tick.ts'
-import {affirmIndependence, independenceCheckbox, findUnaffirmedMembership} from '../team/team.actions.ts'
-import {maxOfferedProcedures, libraryProcedureOptions, copyProceduresPage} from './library.page.ts'
+import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
+import {affirmIndependence, findUnaffirmedMembership, independenceCheckbox} from '../team/team.actions.ts'
+import {copyProceduresPage, libraryProcedureOptions, maxOfferedProcedures} from './library.page.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
 import {findEarlierProgramme, loadRemainingWorkPeriod} from './procedure.store.ts'
 import {firstProcedureDefaults, programmePath} from './procedure.ts'
-import {saveProcedureToLibrary, copyProceduresFromLibrary} from './procedure-template.actions.ts'
-import {countProcedureTemplates, listProcedureTemplates, listProcedureTemplateSubjects} from './procedure-template.store.ts'
+import {copyProceduresFromLibrary, saveProcedureToLibrary} from './procedure-template.actions.ts'
+import {
+  countProcedureTemplates,
+  listProcedureTemplateSubjects,
+  listProcedureTemplates,
+} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
 import {programmeNotice, programmePage} from './programme.page.ts'
 import {
   assertEngagementOpen,
   assertOnTeam,
-  loadRequestedEngagement,
   type EngagementWithFile,
   loadEngagementWithFile,
-  teamMemberOptions,
+  loadRequestedEngagement,
   programmeCrumbs,
-} from './programme-reading.ts'
+  teamMemberOptions,
+} from './programme-loaders.ts'
 import {activateProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
-import {programmeSelfCheckItems, programmeVersionNumber, programmeFingerprint, requireReviewMethod} from './programme-review.ts'
+import {
+  programmeFingerprint,
+  programmeSelfCheckItems,
+  programmeVersionNumber,
+  requireReviewMethod,
+} from './programme-review.ts'
 import {loadProgrammeReviewParams} from './review-people.ts'
 
 const base = programmePath(':id')
@@ -131,7 +140,8 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     values: ({row}) => ({reason: row.notDoneReason}),
     version: ({row}) => row.version,
     lead: ({row}) => ({subject: row.subject}),
-    run: (tx, {engagement, row}, {reason}, {version}) => act.setProcedureNotDone(tx, engagement.id, row.id, {reason, version}),
+    run: (tx, {engagement, row}, {reason}, {version}) =>
+      act.setProcedureNotDone(tx, engagement.id, row.id, {reason, version}),
     flash: 'programme.said.leftUndone',
   })
   form('library', {
@@ -167,7 +177,10 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
       checks: read.reviewWay() === 'second-look' ? {} : null,
       ...(await affirmation(read, ctx)),
     }),
-    page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: programmeFingerprint(read.file)}]}),
+    page: (read, t) => ({
+      lead: reviewLead(read, t),
+      hidden: [{name: 'content', value: programmeFingerprint(read.file)}],
+    }),
     async run(tx, {engagement}, {affirm, ...input}) {
       if (affirm) await affirmIndependence(tx, engagement.id)
       await reviewProgramme(tx, engagement.id, input)
@@ -198,7 +211,8 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   })
   button('resumed', {
     postTo: `${procedureRoute}/not-done/removal`,
-    run: (tx, {id}, _, {param, version}) => act.setProcedureNotDone(tx, id, param('procedure'), {reason: null, version}),
+    run: (tx, {id}, _, {param, version}) =>
+      act.setProcedureNotDone(tx, id, param('procedure'), {reason: null, version}),
   })
   button('moved', {
     postTo: `${procedureRoute}/position`,
@@ -209,7 +223,10 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     postTo: `${procedureRoute}/removal`,
     ...withdrawalButton(deps, act.procedureWithdrawal, 'procedure'),
   })
-  button('kept', {postTo: `${procedureRoute}/library`, run: (tx, {id}, _, {param}) => saveProcedureToLibrary(tx, id, param('procedure'))})
+  button('kept', {
+    postTo: `${procedureRoute}/library`,
+    run: (tx, {id}, _, {param}) => saveProcedureToLibrary(tx, id, param('procedure')),
+  })
   button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
   button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
   button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => activateProgramme(tx, id)})

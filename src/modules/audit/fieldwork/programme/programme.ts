@@ -31,7 +31,8 @@ export const readSignedProgramme = frozenJsonReader(
   z.union([signedRowsSchema, z.object({procedures: signedRowsSchema, matrix: signedRowsSchema})]),
 )
 
-export type SignableProgramme = Pick<EngagementFile, 'procedures' | 'signOffs'> & Partial<Pick<EngagementFile, 'matrix'>>
+export type SignableProgramme = Pick<EngagementFile, 'procedures' | 'signOffs'> &
+  Partial<Pick<EngagementFile, 'matrix'>>
 
 export const currentProgrammeContent = ({procedures, matrix}: Omit<SignableProgramme, 'signOffs'>): string =>
   programmeContent(procedures, matrix)
@@ -54,5 +55,7 @@ export const isProgrammeApproved = (signed: SignableProgramme): boolean => findP
 export function isMatrixApproved(signed: SignableProgramme): boolean {
   const approved = readSignedProgramme(listApprovals(signed).at(-1)?.content ?? '[]')
   const matrix = Array.isArray(approved) ? [] : approved.matrix
-  return isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(signedMatrixContent(signed.matrix ?? []))
+  return (
+    isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(signedMatrixContent(signed.matrix ?? []))
+  )
 }

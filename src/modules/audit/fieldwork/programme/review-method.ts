@@ -61,12 +61,15 @@ function selfCheckStatus(params: ReviewParams, preparedOn: Day): ReviewMethodSta
   if (eligiblePeers(params).length > 0) return unavailableMethod(method, 'peerThere')
   const from = addDays(preparedOn, params.secondLookDays)
   const values = {day: from, days: params.secondLookDays}
-  return params.today < from ? unavailableMethod(method, 'tooEarly', values) : availableMethod(method, 'secondLook', values)
+  return params.today < from
+    ? unavailableMethod(method, 'tooEarly', values)
+    : availableMethod(method, 'secondLook', values)
 }
 
 /** Returns the review method available to this account, or null if there is none. */
 export function findAvailableReviewMethod(params: ReviewParams, accountId: string | null): ReviewMethod | null {
-  const open = (method: ReviewMethod) => listReviewMethodStatuses(params).some((found) => found.way === method && found.open)
+  const open = (method: ReviewMethod) =>
+    listReviewMethodStatuses(params).some((found) => found.way === method && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
   if (among(eligibleColleagues(params)) && open('colleague')) return 'colleague'
   if (among(eligiblePeers(params)) && open('peer')) return 'peer'

@@ -3,9 +3,9 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {listLinkedOfficialIds, listActivePeerReviewers, listAuditUnitSigners} from '../paper/signer.store.ts'
+import {listActivePeerReviewers, listAuditUnitSigners, listLinkedOfficialIds} from '../paper/signer.store.ts'
 import {listImpairments} from '../team/impairment.store.ts'
-import {programmePreparerIds, findProgrammeSubmission} from './programme-review.ts'
+import {findProgrammeSubmission, programmePreparerIds} from './programme-review.ts'
 import type {ReviewParams} from './review-method.ts'
 
 /**

@@ -1,16 +1,25 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
-import {listRecordDecisions, findOfficeHolderName, labelledBlocks, buildMemorandumModel, loadOfficeNames, listEligibleSigners, formatOfficePosition, listDecisionSteps} from '#services/approvals'
+import {
+  buildMemorandumModel,
+  findOfficeHolderName,
+  formatOfficePosition,
+  labelledBlocks,
+  listDecisionSteps,
+  listEligibleSigners,
+  listRecordDecisions,
+  loadOfficeNames,
+} from '#services/approvals'
 import {type DocumentTemplate, loadLastEditionModel, readSignatureLines, shippedBody} from '#services/documents'
 import {type Day, isSameName} from '#thai'
 import {longDay} from '../../follow-up/finding/finding.paper.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
-import {listDistributions, type ReportOrderRow, listReportOrders, listEngagementReports} from './report.store.ts'
-import {isReportDecided, engagementReportPath} from './report.ts'
+import {listDistributions, listEngagementReports, listReportOrders, type ReportOrderRow} from './report.store.ts'
+import {engagementReportPath, isReportDecided} from './report.ts'
 import {reportOrderBlocks} from './report-document.ts'
 
 /**

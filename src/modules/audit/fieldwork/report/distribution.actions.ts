@@ -6,7 +6,7 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementOver} from '../engagement/engagement.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
-import {allRecipients, type IssuedDocumentKind, documentIssueDate, findStepDistribution} from './distribution.ts'
+import {allRecipients, documentIssueDate, findStepDistribution, type IssuedDocumentKind} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
 import {distributions, listDistributions} from './report.store.ts'
 

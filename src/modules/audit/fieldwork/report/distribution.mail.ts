@@ -2,7 +2,7 @@
 // list.
 import {can, canSome, type Deps, translator} from '#core'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
-import {loadIssuedEnclosure, findLastEditionNumber} from '#services/documents'
+import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
 import {noticesPath} from '../../follow-up/auditee/notice.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'

@@ -1,27 +1,36 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {documentCell, type DocumentBody, toDocumentView} from '#services/approvals'
+import {type DocumentBody, documentCell, toDocumentView} from '#services/approvals'
 import {draftCallout, duplicateNumberQuestions, originalFields, showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
-import {type Ctx, formGroup, loadEntry, type PageReader, pageHead, type Routes, getPageReader, withdrawalForm} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  getPageReader,
+  loadEntry,
+  type PageReader,
+  pageHead,
+  type Routes,
+  withdrawalForm,
+} from '#web'
 import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
-import {loadInspectableEngagement} from '../team/inspected.ts'
+import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {coveringLetter, coveringLetterPath, findReportSentToAgency} from './covering-letter.paper.ts'
-import {recordDistribution, distributionWithdrawal} from './distribution.actions.ts'
+import {distributionWithdrawal, recordDistribution} from './distribution.actions.ts'
 import {
+  auditeePlaceholder,
   distributionPath,
+  documentIssueDate,
+  findStepDistribution,
   type IssuedDocumentKind,
   isIssuedDocumentKind,
   issuedDocumentKinds,
-  documentIssueDate,
-  findStepDistribution,
-  auditeePlaceholder,
   usualRecipientsSettingKey,
 } from './distribution.ts'
 import {distributionFields} from './report.fields.ts'
@@ -31,7 +40,11 @@ import {listDistributions} from './report.store.ts'
 const distributionRoute = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: distributionRoute, view: 'audit/distribution/index', page: (ctx) => loadList(ctx, deps)})
+  listRoutes(router, deps, {
+    path: distributionRoute,
+    view: 'audit/distribution/index',
+    page: (ctx) => loadList(ctx, deps),
+  })
   router.get(`${distributionRoute}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'distribution',
@@ -85,8 +98,16 @@ async function documentToSend(ctx: Ctx, deps: Deps) {
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const usual = await readSetting(deps.db, usualRecipientsSettingKey(documentKind), deps.clock.today())
   const numbersLetter =
-    documentKind === 'report' && !isReportedOnPaper(engagement) && !(await findReportSentToAgency(deps.db, engagement.id))
-  return {id: engagement.id, engagement, numbersLetter, paper: documentKind, usual: resolveUsualRecipients(usual, engagement)}
+    documentKind === 'report' &&
+    !isReportedOnPaper(engagement) &&
+    !(await findReportSentToAgency(deps.db, engagement.id))
+  return {
+    id: engagement.id,
+    engagement,
+    numbersLetter,
+    paper: documentKind,
+    usual: resolveUsualRecipients(usual, engagement),
+  }
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
@@ -120,8 +141,10 @@ type DistributionPageData = {
 }
 
 /** Returns the usual recipients, with the placeholder for the audited agency replaced by the agency's name. */
-export const resolveUsualRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
-  usual.map((name) => (name === auditeePlaceholder ? agencyName : name))
+export const resolveUsualRecipients = (
+  usual: readonly string[],
+  {agencyName}: Pick<EngagementRow, 'agencyName'>,
+): string[] => usual.map((name) => (name === auditeePlaceholder ? agencyName : name))
 
 /**
  * Returns the usual recipients who have not received a document yet. Matches by prefix, because their names omit the
@@ -150,7 +173,10 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,
-        mistake: works && row !== findStepDistribution(rows, documentKind) ? `${path}/${documentKind}/${row.id}/mistake` : null,
+        mistake:
+          works && row !== findStepDistribution(rows, documentKind)
+            ? `${path}/${documentKind}/${row.id}/mistake`
+            : null,
         letter: row.letter,
         sentOn: formatDay(row.sentOn, lang, 'short'),
         way: t(`distribution.way.${row.way}`),

@@ -41,5 +41,8 @@ export const allRecipients = ({recipients, others}: {recipients: string[]; other
  * Finds the distribution entry that was created by issuing the notice or the draft report. That entry is corrected
  * through the engagement's step, not separately.
  */
-export const findStepDistribution = (rows: readonly DistributionTable[], paper: string): DistributionTable | undefined =>
+export const findStepDistribution = (
+  rows: readonly DistributionTable[],
+  paper: string,
+): DistributionTable | undefined =>
   paper === 'notice' || paper === 'draft-report' ? rows.find((row) => row.paper === paper) : undefined

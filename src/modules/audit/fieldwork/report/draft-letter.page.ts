@@ -1,6 +1,12 @@
 // The letter that sends the agency the draft report.
 
-import {type DocumentBlock, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {
+  buildMemorandumModel,
+  type DocumentBlock,
+  formatOfficePosition,
+  loadLetterhead,
+  loadOfficeNames,
+} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
 import {chiefAuditorName} from '../../chief-auditor.store.ts'
@@ -9,7 +15,7 @@ import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/f
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
 import {controlGapBlocks} from '../matrix/matrix.paper.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
@@ -42,7 +48,14 @@ export const draftReportLetter: DocumentTemplate = {
     const to = await loadAuditeeAddressee(deps, db, engagement)
     const gaps = controlGapBlocks({matrix: await loadEngagementMatrix(db, id), findings})
     const {document, wording} = letterBody(engagement, findings, names.unit, gaps)
-    const sheet = buildMemorandumModel({title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`, document, to, letter, day, from})
+    const sheet = buildMemorandumModel({
+      title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`,
+      document,
+      to,
+      letter,
+      day,
+      from,
+    })
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,

@@ -12,14 +12,19 @@ import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {calculateOrderEffectOnFinding, effectiveOrderDueDate} from './order.ts'
 import type {GovernorDueDateInput} from './report.fields.ts'
-import {reportOrders, listReportOrders, listEngagementReports} from './report.store.ts'
+import {listEngagementReports, listReportOrders, reportOrders} from './report.store.ts'
 import {isOrderAboutFinding, isReportDecided} from './report.ts'
 
 /**
  * Applies the orders of the report decided on `onDay` to the engagement's open findings, or only to the findings in
  * `only`.
  */
-export async function applyOrdersToFindings(tx: Tx, engagementId: string, onDay: Day, only?: FindingTable[]): Promise<void> {
+export async function applyOrdersToFindings(
+  tx: Tx,
+  engagementId: string,
+  onDay: Day,
+  only?: FindingTable[],
+): Promise<void> {
   const report = (await listEngagementReports(tx.db, engagementId)).find(isReportDecided)
   const signedOrders = report?.state === 'ordered' ? await listReportOrders(tx.db, report.id) : []
   for (const {id} of only ?? (await listEngagementFindings(tx.db, engagementId))) {
@@ -53,7 +58,12 @@ export async function revertOrdersOnFindings(tx: Tx, rows: FindingTable[], decis
  * Records the due date that the governor wrote for an order, effective from the date of signature. Null restores the
  * proposed due date.
  */
-export async function recordGovernorDueDate(tx: Tx, id: string, orderId: string, {writtenDay, reason}: GovernorDueDateInput) {
+export async function recordGovernorDueDate(
+  tx: Tx,
+  id: string,
+  orderId: string,
+  {writtenDay, reason}: GovernorDueDateInput,
+) {
   const {unitId} = await lockOpenEngagement(tx, id, 'propose', null)
   const [report] = await listEngagementReports(tx.db, id)
   const decision = (await listRecordDecisions(tx.db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
@@ -66,7 +76,9 @@ export async function recordGovernorDueDate(tx: Tx, id: string, orderId: string,
   const isLater = !day || [order.byWhen, effectiveOrderDueDate(order)].some((before) => day > (before ?? ''))
   const event = {subjectId: id, unitId, reason, ...(isLater && {alert: {key: 'report.writtenDay.alert'}})}
   await reportOrders.change(tx, order, {writtenDay}, 'order-day-recorded', event)
-  const open = (await listEngagementFindings(tx.db, id)).filter((finding) => isFindingInFollowUp(finding) && isOrderAboutFinding(order, finding))
+  const open = (await listEngagementFindings(tx.db, id)).filter(
+    (finding) => isFindingInFollowUp(finding) && isOrderAboutFinding(order, finding),
+  )
   await revertOrdersOnFindings(tx, open, decision.id)
   await applyOrdersToFindings(tx, id, decision.closedOn, open)
 }

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
 import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {isFindingInFollowUp, isOrderStep, findLatestSettingSteps} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {findLatestSettingSteps, isFindingInFollowUp, isOrderStep} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable, ReportOrderTable} from '../../follow-up/finding/tables.ts'
 import type {ReportOrderRow} from './report.store.ts'
 import {isOrderAboutFinding} from './report.ts'
@@ -16,13 +16,20 @@ export const effectiveOrderDueDate = ({writtenDay, byWhen}: ReportOrderTable): D
  * Calculates how signing these orders on `onDay` changes a finding's due date. Returns null if the orders do not affect
  * the finding. `onDay` is null for a draft report.
  */
-export async function calculateOrderEffectOnFinding(db: Reader, finding: FindingTable, orders: readonly ReportOrderRow[], onDay: Day | null) {
+export async function calculateOrderEffectOnFinding(
+  db: Reader,
+  finding: FindingTable,
+  orders: readonly ReportOrderRow[],
+  onDay: Day | null,
+) {
   const own = orders.filter((order) => isOrderAboutFinding(order, finding))
   const steps = await listEffectiveFollowUps(db, finding.id)
-  if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isOrderStep)?.kind !== 'ordered')) return null
+  if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isOrderStep)?.kind !== 'ordered'))
+    return null
   const setter = findLatestSettingSteps(steps).dueOn
   const earlier = steps.filter((step) => isOrderStep(step) && step.newDueOn !== null)
-  const unordered = findLatestSettingSteps(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
+  const unordered =
+    findLatestSettingSteps(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
   const days = own.flatMap((order) => effectiveOrderDueDate(order) ?? []).sort()
   const day = days.at(-1) ?? (setter && isOrderStep(setter) ? unordered : null) ?? null
   // Ignore a due date that had already passed when the order was signed.
@@ -60,7 +67,9 @@ export function ordersWithFindings(
       const owed = closedOn && amount && t('report.finding.owes', {amount})
       return {
         text: [t('report.finding.one', {number}), state, owed].filter(Boolean).join(' '),
-        isMoved: !closedOn && !orders.some((each) => isOrderAboutFinding(each, finding) && effectiveOrderDueDate(each) === dueOn),
+        isMoved:
+          !closedOn &&
+          !orders.some((each) => isOrderAboutFinding(each, finding) && effectiveOrderDueDate(each) === dueOn),
         isDone: closedOn && steps.some(({kind, words}) => kind === 'ordered' && words.includes(order.what)),
       }
     })

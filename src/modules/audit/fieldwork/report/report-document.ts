@@ -1,12 +1,16 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
 
 import {type Reader, translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatNumber, typedBlocks} from '#thai'
 import {parseResultSummary} from '../../analytics/analysis/result.ts'
-import {isTickSheetConcluded, ownSampleKey, findTickSheet} from '../../analytics/sampling/tick-sheet.ts'
-import {agencyResponseBlocks, loadLatestResponsesByFinding, responseSummaryRows} from '../../follow-up/finding/answer/answer.paper.ts'
+import {findTickSheet, isTickSheetConcluded, ownSampleKey} from '../../analytics/sampling/tick-sheet.ts'
+import {
+  agencyResponseBlocks,
+  loadLatestResponsesByFinding,
+  responseSummaryRows,
+} from '../../follow-up/finding/answer/answer.paper.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
@@ -17,14 +21,14 @@ import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
 import {type EngagementFile, listMembershipsBegunBy} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {controlGapBlocks} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
 import {parseAttachedResults} from '../paper/working-paper.ts'
 import {calculateOrderEffectOnFinding, ordersWithFindings} from './order.ts'
-import {listLedgerSamples, type ReportOrderRow, listReportOrders, listWorkingPaperSamples} from './report.store.ts'
+import {listLedgerSamples, listReportOrders, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
 import {engagementReportMatter} from './report.ts'
 
 const t = translator('th')
@@ -130,7 +134,11 @@ export const correctableReportBlocks = (file: EngagementFile): DocumentBlock[] =
   ...typedBlocks(file.engagement.scope),
   ...(isConsulting(file.engagement)
     ? typedBlocks(file.engagement.answer)
-    : [{kind: 'facts' as const, rows: typeAndDateRows(file.engagement)}, ...objectiveBlocks(file), ...conclusionBlocks(file)]),
+    : [
+        {kind: 'facts' as const, rows: typeAndDateRows(file.engagement)},
+        ...objectiveBlocks(file),
+        ...conclusionBlocks(file),
+      ]),
 ]
 
 const defaultAdviceWording = `
@@ -192,8 +200,14 @@ function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'sma
 
 /** Builds the table of findings that accompanies the executive summary. */
 function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
-  const rows = findings.map(({number, title, severity}) => [numericCell(String(number)), documentCell(title), documentCell(severity)])
-  return rows.length === 0 ? [] : [{kind: 'table', head: [numericCell('ที่'), documentCell('ข้อตรวจพบ'), documentCell('ระดับ')], rows}]
+  const rows = findings.map(({number, title, severity}) => [
+    numericCell(String(number)),
+    documentCell(title),
+    documentCell(severity),
+  ])
+  return rows.length === 0
+    ? []
+    : [{kind: 'table', head: [numericCell('ที่'), documentCell('ข้อตรวจพบ'), documentCell('ระดับ')], rows}]
 }
 
 const typeAndDateRows = (engagement: EngagementTable) => [
@@ -213,7 +227,10 @@ function objectiveBlocks({small}: EngagementFile): DocumentBlock[] {
   const rows = [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
     .map((each) => [documentCell(each.words ?? ''), documentCell(each.more ?? '-')])
-  return [headingBlock('ผลตามวัตถุประสงค์'), {kind: 'table', head: [documentCell('วัตถุประสงค์'), documentCell('ผลการตรวจสอบ')], rows}]
+  return [
+    headingBlock('ผลตามวัตถุประสงค์'),
+    {kind: 'table', head: [documentCell('วัตถุประสงค์'), documentCell('ผลการตรวจสอบ')], rows},
+  ]
 }
 
 const moneyHeads = {
@@ -242,7 +259,12 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
  * Builds the numbered orders, each as one paragraph unless it was entered as several. Agencies are named only if some
  * order is for an agency other than the auditee.
  */
-export async function reportOrderBlocks(db: Reader, {agencyId}: EngagementTable, orders: ReportOrderRow[], findings: FindingRow[]) {
+export async function reportOrderBlocks(
+  db: Reader,
+  {agencyId}: EngagementTable,
+  orders: ReportOrderRow[],
+  findings: FindingRow[],
+) {
   const namesAgency = orders.some((order) => order.agencyId !== agencyId)
   return (await ordersWithFindings(db, orders, findings)).flatMap(({number, agencyName, what, day, about, isDone}) => {
     const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
@@ -251,7 +273,6 @@ export async function reportOrderBlocks(db: Reader, {agencyId}: EngagementTable,
     return labelledBlocks(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
   })
 }
-
 
 /**
  * Builds the report's section on the samples in the working papers. A ledger sample that is attached to no working
@@ -279,12 +300,20 @@ export async function reportSampleBlocks(db: Reader, engagementId: string): Prom
       ...(own ? [entry(ownSampleKey, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])] : []),
       // Samples stored by earlier releases have no `population`, and were drawn from all ledger rows.
       ...attached.map(({id, title, kind, count, size, summary}) =>
-        entry(id, title, `analysis.kind.${kind}.name`, [parseResultSummary({summary}).population?.count ?? count, size]),
+        entry(id, title, `analysis.kind.${kind}.name`, [
+          parseResultSummary({summary}).population?.count ?? count,
+          size,
+        ]),
       ),
     ]
   })
   if (samples.length === 0) return []
-  const head = [documentCell('เรื่องที่ตรวจ (กระดาษทำการ)'), documentCell('วิธีเลือก'), numericCell('รายการทั้งหมด'), numericCell('ตัวอย่าง')]
+  const head = [
+    documentCell('เรื่องที่ตรวจ (กระดาษทำการ)'),
+    documentCell('วิธีเลือก'),
+    numericCell('รายการทั้งหมด'),
+    numericCell('ตัวอย่าง'),
+  ]
   const rows = samples.map(({row}) => row)
   return [headingBlock('ตัวอย่างที่ตรวจสอบ'), {kind: 'table', head, rows}, ...samples.flatMap(({blocks}) => blocks)]
 }

@@ -2,7 +2,7 @@
 // which itself never changes.
 
 import {canSome, type Module, type Reader, type Translate, translator} from '#core'
-import {findVisibleDecision, findOpenDecision} from '#services/approvals'
+import {findOpenDecision, findVisibleDecision} from '#services/approvals'
 import {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
@@ -12,7 +12,7 @@ import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {ordersWithFindings} from './order.ts'
-import {listReportOrders, listEngagementReports} from './report.store.ts'
+import {listEngagementReports, listReportOrders} from './report.store.ts'
 import {engagementReportPath} from './report.ts'
 
 type SubmittedEngagement = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
@@ -27,8 +27,10 @@ async function listLateResponses(db: Reader, {id, reportSubmittedOn}: SubmittedE
   )
 }
 
-const lateAnswerText = ({finding, answer}: Awaited<ReturnType<typeof listLateResponses>>[number], t: Translate): string =>
-  t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
+const lateAnswerText = (
+  {finding, answer}: Awaited<ReturnType<typeof listLateResponses>>[number],
+  t: Translate,
+): string => t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
 
 /** Lists the amendments and withdrawals of findings that the governor approved after deciding on the report. */
 export const listAmendmentsAfterReport = async (db: Reader, engagementId: string, t: Translate) =>
@@ -50,7 +52,10 @@ export async function listChangesSinceDecision(db: Reader, id: string, t: Transl
     )
   const namesTime = /\p{Nd}|ภายใน|วัน|เดือน/u.test(report?.governorWords ?? '')
   if (namesTime && orders.length > 0 && !orders.some((it) => it.writtenDay)) texts.push(t('report.writtenDay.reminder'))
-  return [...(await listAmendmentsAfterReport(db, id, t)), ...texts.map((text) => ({text, href: `${engagementReportPath(id)}#orders`}))]
+  return [
+    ...(await listAmendmentsAfterReport(db, id, t)),
+    ...texts.map((text) => ({text, href: `${engagementReportPath(id)}#orders`})),
+  ]
 }
 
 /** Lists notes on the agency responses, amendments and changed due dates that the submitted report does not include. */
@@ -67,7 +72,11 @@ export async function listChangesSinceReport(db: Reader, engagement: SubmittedEn
  * Describes the agency responses that the report lacks, with their reasons, for a signer who sees only the printed
  * report.
  */
-export const lateAnswerWarnings = async (db: Reader, engagement: SubmittedEngagement, t: Translate): Promise<string[]> =>
+export const lateAnswerWarnings = async (
+  db: Reader,
+  engagement: SubmittedEngagement,
+  t: Translate,
+): Promise<string[]> =>
   (await listLateResponses(db, engagement)).map((late) =>
     [lateAnswerText(late, t), late.answer.reasons, late.answer.action].filter(Boolean).join(' '),
   )

@@ -6,7 +6,7 @@ import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.stor
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {listReportOrders, listEngagementReports} from './report.store.ts'
+import {listEngagementReports, listReportOrders} from './report.store.ts'
 
 /** Summarises the submitted version. Answers that arrived after submission are left to `lateAnswerPanels`. */
 export async function summariseReport(db: Reader, engagementId: string, t: Translate): Promise<Fact[]> {

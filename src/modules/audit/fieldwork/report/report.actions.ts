@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, pluckIds, invalidField, notFound} from '#lib'
-import {listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {conflict, invalidField, notFound, pluckIds} from '#lib'
+import {type ApprovalResult, type ApprovalRouting, listRecordDecisions, submitForApproval} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -16,13 +16,19 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isEngagementOver} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {stepBlockedRefusal, revertReportSubmission, advanceEngagement, lastStepDay} from '../engagement/step.actions.ts'
+import {advanceEngagement, lastStepDay, revertReportSubmission, stepBlockedRefusal} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {applyOrdersToFindings, revertOrdersOnFindings} from './order.actions.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
-import {reportOrders, listReportOrders, engagementReports, listEngagementReports, listReportDistributions} from './report.store.ts'
-import {buildReviewDisclosure, isOrderAboutFinding, isReportDecided, engagementReportMatter} from './report.ts'
+import {
+  engagementReports,
+  listEngagementReports,
+  listReportDistributions,
+  listReportOrders,
+  reportOrders,
+} from './report.store.ts'
+import {buildReviewDisclosure, engagementReportMatter, isOrderAboutFinding, isReportDecided} from './report.ts'
 import {buildEngagementReportBody} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
@@ -166,7 +172,8 @@ export async function applyEngagementReportOutcome(tx: Tx, engagementId: string,
     await applyOrdersToFindings(tx, engagementId, ended.on)
   } else {
     if (!amended) await revertReportSubmission(tx, engagement, ended.on, ended.words)
-    if (state === 'recalled') await engagementReports.update(tx, report, {...undecided, disclosure: null, document: null})
+    if (state === 'recalled')
+      await engagementReports.update(tx, report, {...undecided, disclosure: null, document: null})
     else await supersedeWithNewDraft(tx, report, ended)
   }
   engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
@@ -191,7 +198,11 @@ async function recordDecision(tx: Tx, engagement: EngagementTable, {on}: Approva
 }
 
 /** Marks a returned report as superseded, and creates the next version as a draft with the same text and orders. */
-async function supersedeWithNewDraft(tx: Tx, report: EngagementReportTable, {decisionId}: ApprovalResult): Promise<void> {
+async function supersedeWithNewDraft(
+  tx: Tx,
+  report: EngagementReportTable,
+  {decisionId}: ApprovalResult,
+): Promise<void> {
   await engagementReports.update(tx, report, {state: 'superseded', decisionId})
   await copyAsDraft(tx, report)
 }
@@ -242,7 +253,6 @@ export async function discardReportRevision(tx: Tx, engagementId: string, reason
   }
 }
 
-
 /**
  * Undoes the governor's decision on a report, when the signature was wrongly recorded from paper.
  * @throws Refusal conflict: the report was returned, or later records depend on the decision
@@ -251,13 +261,17 @@ export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> 
   const engagement = await engagements.locked(tx, id, null)
   const [latest, ...earlier] = await listEngagementReports(tx.db, id)
   const [decision, ...decisions] = await listRecordDecisions(tx.db, 'Engagement', id)
-  if (!latest || !isReportDecided(latest) || latest.decisionId !== decision?.id) throw conflict('decision.problem.tookEffect')
+  if (!latest || !isReportDecided(latest) || latest.decisionId !== decision?.id)
+    throw conflict('decision.problem.tookEffect')
   if (isEngagementOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
     throw conflict('auditPaper.problem.notLast')
   await engagementReports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
   await revertOrdersOnFindings(tx, await listEngagementFindings(tx.db, id), decision.id)
   for (const order of (await listReportOrders(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
-    await reportOrders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
+    await reportOrders.change(tx, order, {writtenDay: null}, 'order-changed', {
+      subjectId: id,
+      unitId: engagement.unitId,
+    })
   // If this report amended an earlier version, that version is in force again, and the engagement keeps its dates.
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state

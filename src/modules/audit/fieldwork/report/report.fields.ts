@@ -1,7 +1,7 @@
 // The fields of a report, of the orders it proposes, and of its distribution.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalTickedValues, optionalText} from '#web/fields'
+import {optionalText, optionalTickedValues} from '#web/fields'
 import {distributionChannels} from './distribution.ts'
 
 export const engagementReportFields = {
@@ -42,4 +42,8 @@ export const distributionFields = {
 }
 export type NewDistribution = Input<typeof distributionFields>
 
-export const reportSubmittedOnField = field.actDay({label: 'report.submittedOn', help: 'report.submittedOnHelp', optional: true})
+export const reportSubmittedOnField = field.actDay({
+  label: 'report.submittedOn',
+  help: 'report.submittedOnHelp',
+  optional: true,
+})

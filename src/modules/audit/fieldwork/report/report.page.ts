@@ -1,20 +1,26 @@
 import {type Action, can, type Translate} from '#core'
-import {decisionStateBadge, decisionPath, isIssuedState} from '#services/approvals'
+import {decisionPath, decisionStateBadge, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {engagementFindingsPath, findingsPath, displayedFindingParts} from '../../follow-up/finding/finding.ts'
+import {displayedFindingParts, engagementFindingsPath, findingsPath} from '../../follow-up/finding/finding.ts'
 import {buildEngagementFindingRows} from '../../follow-up/finding/finding-list.page.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {type EngagementBlocker, engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../engagement/engagement.ts'
+import {
+  type EngagementBlocker,
+  engagementPath,
+  engagementsPath,
+  isConsulting,
+  isEngagementOver,
+} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {buildControlGapsView} from '../matrix/matrix-panels.page.ts'
 import {effectiveOrderDueDate} from './order.ts'
 import type {ReportOrderRow} from './report.store.ts'
-import {buildReviewDisclosure, isReportDecided, engagementReportPath} from './report.ts'
+import {buildReviewDisclosure, engagementReportPath, isReportDecided} from './report.ts'
 
 export type EngagementReportPageData = {
   engagement: EngagementRow
@@ -39,7 +45,8 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
   const {engagement, file, reports, orders} = read
   const [report] = reports
   const path = engagementReportPath(engagement.id)
-  const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isEngagementOver(engagement)
+  const may = (action: Action<'Engagement'>) =>
+    can(ability, action, 'Engagement', engagement) && !isEngagementOver(engagement)
   const draft = report === undefined || report.state === 'draft'
   const edits = draft && may('work') && !isEngagementOver(engagement)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))

@@ -1,7 +1,13 @@
 // The engagement report as a memorandum to the governor, and its approval type.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, listRecordDecisions, findMissingLines, dutyReliefStake} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  dutyReliefStake,
+  findMissingLines,
+  listRecordDecisions,
+} from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
 import {bangkokDay} from '#thai'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
@@ -12,10 +18,15 @@ import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {proposeEngagementReport, correctReportSubmissionDate, reopenEngagementReport, applyEngagementReportOutcome} from './report.actions.ts'
-import {listReportOrders, listEngagementReports} from './report.store.ts'
-import {buildReviewDisclosure, isReportDecided, engagementReportMatter, engagementReportPath} from './report.ts'
-import {correctableReportBlocks, auditOriginBlocks, buildEngagementReportBody} from './report-document.ts'
+import {
+  applyEngagementReportOutcome,
+  correctReportSubmissionDate,
+  proposeEngagementReport,
+  reopenEngagementReport,
+} from './report.actions.ts'
+import {listEngagementReports, listReportOrders} from './report.store.ts'
+import {buildReviewDisclosure, engagementReportMatter, engagementReportPath, isReportDecided} from './report.ts'
+import {auditOriginBlocks, buildEngagementReportBody, correctableReportBlocks} from './report-document.ts'
 import {listChangesSinceDecision} from './report-since.page.ts'
 import {summariseReport} from './report-summary.page.ts'
 
@@ -45,13 +56,17 @@ export const engagementReportApproval: ApprovalKind = {
     // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
     const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
     const origin = hasOrigin ? await auditOriginBlocks(db, engagement) : []
-    return findMissingLines(document, [...origin, ...correctableReportBlocks(await readEngagementFile(db, engagement, on))])
+    return findMissingLines(document, [
+      ...origin,
+      ...correctableReportBlocks(await readEngagementFile(db, engagement, on)),
+    ])
   },
   summarise: summariseReport,
   printed: engagementReportMemo,
   requireAuthor: engagementReportMemo.requireAuthor,
   since: listChangesSinceDecision,
-  stake: async (typing, id) => ((await listEngagementReports(typing.db, id)).slice(1).some(isReportDecided) ? dutyReliefStake(typing) : {}),
+  stake: async (typing, id) =>
+    (await listEngagementReports(typing.db, id)).slice(1).some(isReportDecided) ? dutyReliefStake(typing) : {},
   redate: correctReportSubmissionDate,
   propose: proposeEngagementReport,
   ended: applyEngagementReportOutcome,
@@ -91,7 +106,11 @@ async function reportTitle(db: Reader, engagement: EngagementRow): Promise<strin
   return isFrozen || !title.startsWith(verb) ? fullTitle : `รายงานผลการ${title}`
 }
 
-async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof listEngagementReports>>[0]) {
+async function liveBody(
+  db: Reader,
+  engagement: EngagementRow,
+  report: Awaited<ReturnType<typeof listEngagementReports>>[0],
+) {
   const file = await readEngagementFile(db, engagement, engagement.startedOn ?? bangkokDay(engagement.recordedAt))
   return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewDisclosure(file)}, null)
 }

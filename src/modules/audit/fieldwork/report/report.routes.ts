@@ -1,21 +1,28 @@
 // Routes for an engagement's report: its page and printouts, and the forms that edit its text and orders and submit it.
 import {type Action, can, type Deps, type Translate, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {parseDecisionContent, listRecordDecisions, isIssuedState} from '#services/approvals'
-import {findLastEditionNumber, type DocumentNote, showDocument, showDraftDocument, showIssuedDocument, signerNote} from '#services/documents'
+import {isIssuedState, listRecordDecisions, parseDecisionContent} from '#services/approvals'
+import {
+  type DocumentNote,
+  findLastEditionNumber,
+  showDocument,
+  showDraftDocument,
+  showIssuedDocument,
+  signerNote,
+} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
   correctionReason,
   formGroup,
+  getPageReader,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
 } from '#web'
-import {listAuditableAgencies, agenciesById, agencyOptions} from '../../agencies.ts'
+import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {editionNote} from '../../follow-up/finding/edition/edition.text.ts'
@@ -25,24 +32,36 @@ import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
-import {listApprovalRefs, auditProposalForm} from '../../paper-refs.ts'
+import {auditProposalForm, listApprovalRefs} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {loadInspectableEngagement} from '../team/inspected.ts'
+import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {distributionPath} from './distribution.ts'
 import {draftReportLetter, isDraftLetterOpen} from './draft-letter.page.ts'
 import {recordGovernorDueDate} from './order.actions.ts'
-import {discardReportRevision, proposeEngagementReport, saveReportOrder, removeReportOrder, reviseEngagementReport, saveEngagementReport} from './report.actions.ts'
-import {reportOrderFields, engagementReportFields, reportSubmittedOnField, governorDueDateFields} from './report.fields.ts'
-import {reportParentCrumbs, paperReportPage, engagementReportPage} from './report.page.ts'
+import {
+  discardReportRevision,
+  proposeEngagementReport,
+  removeReportOrder,
+  reviseEngagementReport,
+  saveEngagementReport,
+  saveReportOrder,
+} from './report.actions.ts'
+import {
+  engagementReportFields,
+  governorDueDateFields,
+  reportOrderFields,
+  reportSubmittedOnField,
+} from './report.fields.ts'
+import {engagementReportPage, paperReportPage, reportParentCrumbs} from './report.page.ts'
 import {engagementReportApproval, engagementReportMemo} from './report.paper.ts'
-import {listReportOrders, listEngagementReports} from './report.store.ts'
-import {draftOrderFromFinding, isOrderAboutFinding, isReportDecided, engagementReportPath} from './report.ts'
+import {listEngagementReports, listReportOrders} from './report.store.ts'
+import {draftOrderFromFinding, engagementReportPath, isOrderAboutFinding, isReportDecided} from './report.ts'
 import {listChangesSinceDecision, listChangesSinceReport} from './report-since.page.ts'
 
 const reportRoute = engagementReportPath(':id')
@@ -65,7 +84,10 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
     messages: 'report',
     keyOf: (name) => `report.${name}`,
     load: (ctx) => loadWithReport(ctx, deps, 'work'),
-    above: (engagement, t) => [...reportParentCrumbs(engagement, t), {label: t('report.one'), href: engagementReportPath(engagement.id)}],
+    above: (engagement, t) => [
+      ...reportParentCrumbs(engagement, t),
+      {label: t('report.one'), href: engagementReportPath(engagement.id)},
+    ],
   })
   form('write', {
     path: `${reportRoute}/edit`,
@@ -102,7 +124,9 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
       requireOpen(engagement) {
         requireDraft(engagement)
         if (!engagement.report)
-          throw conflict('report.problem.notWritten', {remedy: {label: 'report.one', href: engagementReportPath(engagement.id)}})
+          throw conflict('report.problem.notWritten', {
+            remedy: {label: 'report.one', href: engagementReportPath(engagement.id)},
+          })
       },
       fields: reportOrderFields,
       widgets: async ({id, order, agencyId}, t) => ({
@@ -180,7 +204,10 @@ async function loadWithOrder(ctx: Ctx, deps: Deps, action: Action<'Engagement'> 
 }
 
 async function findingChoices({db}: Deps, engagementId: string, t: Translate) {
-  const options = (await listEngagementFindings(db, engagementId)).map((row) => ({value: row.id, label: findingName(row, t)}))
+  const options = (await listEngagementFindings(db, engagementId)).map((row) => ({
+    value: row.id,
+    label: findingName(row, t),
+  }))
   return options.length > 0 ? {options} : null
 }
 
@@ -199,7 +226,12 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const engagement = await loadInspectableEngagement(ctx, deps)
   if (isReportedOnPaper(engagement)) {
-    const panels = await loadRecordPanels(deps, ctx.state.caller, {subject: 'Engagement', id: engagement.id}, ctx.state.lang)
+    const panels = await loadRecordPanels(
+      deps,
+      ctx.state.caller,
+      {subject: 'Engagement', id: engagement.id},
+      ctx.state.lang,
+    )
     return show(ctx, deps, 'audit/report/on-paper', paperReportPage(engagement, panels, getPageReader(ctx, deps)))
   }
   const today = deps.clock.today()
@@ -249,7 +281,9 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await loadInspectableEngagement(ctx, deps)
   const {id} = engagement
-  const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
+  const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, id)).map((each) =>
+    editionNote(each, translatorFor(ctx)),
+  )
   const drafting = isDraftLetterOpen(engagement)
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
   await showIssuedDocument(ctx, deps, draftReportLetter, id, {since, drafting})

@@ -10,9 +10,9 @@ import {isEngagementOver} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {assertNotEvidence} from '../paper/evidence.store.ts'
 import {requireTeamMember} from '../team/team.ts'
-import type {HandDeliveryInput, DocumentRequestsInput} from './document-request.fields.ts'
+import type {DocumentRequestsInput, HandDeliveryInput} from './document-request.fields.ts'
 import {documentRequests, visibleDocumentRequest} from './document-request.store.ts'
-import {splitRequestLines, documentRequestSubject} from './document-request.ts'
+import {documentRequestSubject, splitRequestLines} from './document-request.ts'
 
 /**
  * Locks the engagement and checks that the actor, as a team member, may request documents.
@@ -63,7 +63,8 @@ async function lockPendingRequest(tx: Tx, engagementId: string, id: string, vers
 
 export const documentRequestWithdrawal = documentRequests.withdrawal({
   lockEntry: lockPendingRequest,
-  apply: (tx, row, {reason}: ReasonOnlyInput) => documentRequests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason}),
+  apply: (tx, row, {reason}: ReasonOnlyInput) =>
+    documentRequests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason}),
 })
 
 /** Records documents that came by hand or by letter. @throws Refusal invalid at `deliveredOn` */
@@ -94,7 +95,11 @@ export async function deliverRequestedDocuments(
   if (isEngagementOver(engagement)) throw conflict('engagement.problem.over')
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (uploads.length === 0 && note === null) throw invalidField('files', 'auditee.problem.nothingSent')
-  const attached = await attachUploads(tx, uploads, {subject: documentRequestSubject, subjectId: id, unitId: row.unitId})
+  const attached = await attachUploads(tx, uploads, {
+    subject: documentRequestSubject,
+    subjectId: id,
+    unitId: row.unitId,
+  })
   if (attached.kept === 0 && note === null)
     throw invalidField('files', 'auditee.problem.allRepeated', {names: attached.repeated.join(', ')})
   const first = row.deliveredOn === null

@@ -7,7 +7,7 @@ import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {documentRequestsPath, requestTones, documentRequestStatus} from './document-request.ts'
+import {documentRequestStatus, documentRequestsPath, requestTones} from './document-request.ts'
 
 /** Builds the status badge of a document request. */
 export function documentRequestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
@@ -61,7 +61,8 @@ export function documentRequestsPage({engagement, rows, files, may}: ListRead, {
     }
   })
   const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}
-  const place = (id: string) => rank[documentRequestStatus(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
+  const place = (id: string) =>
+    rank[documentRequestStatus(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
   const open = rows.filter(({deliveredOn, withdrawnReason}) => deliveredOn === null && withdrawnReason === null)
   const late = open.filter((row) => documentRequestStatus(row, today).state === 'late').length
   return {

@@ -1,21 +1,21 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, pluckIds, notFound} from '#lib'
-import {listFileViewsByRecord, filesOfRecord} from '#services/files'
+import {conflict, forbidden, notFound, pluckIds} from '#lib'
+import {filesOfRecord, listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, getPageReader, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, getPageReader, type Routes, withdrawalForm} from '#web'
 import {wrongFilesForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isEngagementOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {loadRequestedEngagement} from '../programme/programme-reading.ts'
+import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
-  requestDocuments,
   deliveryWithdrawal,
+  documentRequestWithdrawal,
   recordDelivery,
   removeDeliveredFiles,
-  documentRequestWithdrawal,
+  requestDocuments,
 } from './document-request.actions.ts'
-import {validateDocumentRequests, handDeliveryFields, documentRequestFields} from './document-request.fields.ts'
+import {documentRequestFields, handDeliveryFields, validateDocumentRequests} from './document-request.fields.ts'
 import {documentRequestCrumbs, documentRequestsPage} from './document-request.page.ts'
 import {listDocumentRequests} from './document-request.store.ts'
 import {documentRequestSubject, documentRequestsPath} from './document-request.ts'
@@ -41,7 +41,10 @@ export function documentRequestRoutes(router: Routes, deps: Deps): void {
     messages: 'auditee',
     keyOf: (name) => `auditee.${name}Form`,
     load,
-    above: (row, t) => [...documentRequestCrumbs(row, t), {label: t('auditee.request.title'), href: documentRequestsPath(row.id)}],
+    above: (row, t) => [
+      ...documentRequestCrumbs(row, t),
+      {label: t('auditee.request.title'), href: documentRequestsPath(row.id)},
+    ],
   })
   form('ask', {
     path: `${requestsRoute}/new`,
@@ -119,7 +122,8 @@ export function documentRequestRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) => can(ctx.state.caller.ability, 'ask', documentRequestSubject, {unitId})
+const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) =>
+  can(ctx.state.caller.ability, 'ask', documentRequestSubject, {unitId})
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await loadRequestedEngagement(ctx, deps)

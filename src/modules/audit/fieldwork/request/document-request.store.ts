@@ -1,4 +1,13 @@
-import {type Ability, type Action, cachedQuery, entity, buildNameLookup, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  type Action,
+  buildNameLookup,
+  cachedQuery,
+  entity,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -19,7 +28,11 @@ export const documentRequests = entity('documentRequest', {
 })
 
 /** The requests of one engagement, in the order they were made. */
-export const listDocumentRequests = (db: Reader, ability: Ability, engagementId: string): Promise<DocumentRequestTable[]> =>
+export const listDocumentRequests = (
+  db: Reader,
+  ability: Ability,
+  engagementId: string,
+): Promise<DocumentRequestTable[]> =>
   documentRequests.all(db, ability).where('engagementId', '=', engagementId).orderBy('id').execute()
 
 export type DocumentRequestRow = DocumentRequestTable & {
@@ -64,35 +77,48 @@ const undeliveredQuery = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondi
 )
 
 /** Lists the document requests that the user's agency has not delivered yet, earliest due date first. */
-export const listUndeliveredRequests = async (db: Reader, ability: Ability, limit: number): Promise<DocumentRequestRow[]> =>
+export const listUndeliveredRequests = async (
+  db: Reader,
+  ability: Ability,
+  limit: number,
+): Promise<DocumentRequestRow[]> =>
   (await undeliveredQuery(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
     withAgency,
   )
 
-const undeliveredCountsQuery = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
-  db
-    .selectFrom('documentRequest')
-    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
-    .select(({fn}) => [
-      'documentRequest.engagementId',
-      'engagement.title',
-      fn.countAll<number>().as('count'),
-      fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
-    ])
-    .where(rows)
-    .where('documentRequest.deliveredOn', 'is', null)
-    .where('documentRequest.withdrawnReason', 'is', null)
-    .where('engagement.state', 'not in', ['closed', 'cancelled'])
-    .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
-    .groupBy(['documentRequest.engagementId', 'engagement.title'])
-    .orderBy('firstDueOn'),
+const undeliveredCountsQuery = cachedQuery(
+  (db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
+    db
+      .selectFrom('documentRequest')
+      .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
+      .select(({fn}) => [
+        'documentRequest.engagementId',
+        'engagement.title',
+        fn.countAll<number>().as('count'),
+        fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
+      ])
+      .where(rows)
+      .where('documentRequest.deliveredOn', 'is', null)
+      .where('documentRequest.withdrawnReason', 'is', null)
+      .where('engagement.state', 'not in', ['closed', 'cancelled'])
+      .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
+      .groupBy(['documentRequest.engagementId', 'engagement.title'])
+      .orderBy('firstDueOn'),
 )
 
 /**
  * Counts the undelivered document requests on which the user may perform `action`, in total and by engagement. With
  * `before`, counts only requests due before that date.
  */
-export async function countUndeliveredRequests(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
-  const rows = await undeliveredCountsQuery(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
+export async function countUndeliveredRequests(
+  db: Reader,
+  ability: Ability,
+  action: Action<'DocumentRequest'>,
+  before?: Day,
+) {
+  const rows = await undeliveredCountsQuery(db, {
+    rows: visible(ability, action, 'DocumentRequest', 'documentRequest'),
+    before,
+  })
   return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), byEngagement: rows}
 }

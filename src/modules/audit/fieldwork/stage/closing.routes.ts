@@ -31,17 +31,17 @@ import {engagementReportPath} from '../report/report.ts'
 import {composeActions, currentEngagementVersion} from './compose.ts'
 import {findingSections, withLatestResponses} from './finding-sections.ts'
 import {
-  flattenRowValues,
+  assertSameJointVersion,
   draftLinks,
-  validateNoFutureDates,
-  sectionedFormView,
+  flattenRowValues,
+  getRecordForRow,
   jointVersion,
   loadStage,
   numberedRows,
-  getRecordForRow,
-  assertSameJointVersion,
   requireEngagementState,
+  sectionedFormView,
   stageForms,
+  validateNoFutureDates,
 } from './stage-form.ts'
 
 const verdictFields = {
@@ -78,9 +78,15 @@ async function load(ctx: Ctx, deps: Deps) {
   const findings = []
   const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingOpenOrDraft)
   for (const finding of withLatestResponses(open, await listConfirmedResponses(deps.db, engagement.id)))
-    findings.push({...finding, needsFile: finding.verifiedOn === null && !(await hasAgencyEvidence(deps.db, finding.id))})
+    findings.push({
+      ...finding,
+      needsFile: finding.verifiedOn === null && !(await hasAgencyEvidence(deps.db, finding.id)),
+    })
   const isSent = isReportSent(file)
-  const usual = resolveUsualRecipients(await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()), engagement)
+  const usual = resolveUsualRecipients(
+    await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()),
+    engagement,
+  )
   return {...read, findings, isSent, usual, version: jointVersion(engagement.version, isSent, findings)}
 }
 
@@ -101,7 +107,10 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       close: leads ? {} : null,
       ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
-        unreturnedReason: unreturnedReasonWidget(finding, {label: unreturnedReasonField.widget.label, number: finding.number}),
+        unreturnedReason: unreturnedReasonWidget(finding, {
+          label: unreturnedReasonField.widget.label,
+          number: finding.number,
+        }),
         files: finding.needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
       })),
     }),

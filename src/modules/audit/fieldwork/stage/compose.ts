@@ -14,7 +14,10 @@ export type AttemptAction = (action: () => Promise<unknown>, fieldOf?: (field: s
  * @throws Refusal invalid, with `detail`, if any action's input was invalid. The transaction then rolls back all the
  * actions.
  */
-export async function composeActions(actions: (attempt: AttemptAction) => Promise<void>, detail: Refusal['detail'] = {}) {
+export async function composeActions(
+  actions: (attempt: AttemptAction) => Promise<void>,
+  detail: Refusal['detail'] = {},
+) {
   const problems = new Map<string, Problem>()
   await actions(async (action, fieldOf = (field) => field) => {
     try {

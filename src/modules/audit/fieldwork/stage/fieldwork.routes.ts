@@ -4,28 +4,28 @@ import type {Deps, Translate} from '#core'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {findingPath, engagementFindingsPath} from '../../follow-up/finding/finding.ts'
+import {engagementFindingsPath, findingPath} from '../../follow-up/finding/finding.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import {listEngagementBlockers, hasMeeting} from '../engagement/gates.ts'
+import {hasMeeting, listEngagementBlockers} from '../engagement/gates.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
-import {stepBlockedRefusal, endFieldwork, issueDraftReport, startFieldwork} from '../engagement/step.actions.ts'
+import {endFieldwork, issueDraftReport, startFieldwork, stepBlockedRefusal} from '../engagement/step.actions.ts'
 import {defaultResponseDueDate} from '../engagement/step.routes.ts'
 import {recordAuditMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
-import type {EngagementWithFile} from '../programme/programme-reading.ts'
+import type {EngagementWithFile} from '../programme/programme-loaders.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {composeActions, currentEngagementVersion} from './compose.ts'
 import {
+  assertSameJointVersion,
   draftLinks,
-  validateNoFutureDates,
-  sectionedFormView,
   jointVersion,
   loadStage,
-  validateSignedOriginal,
-  assertSameJointVersion,
   requireEngagementState,
+  sectionedFormView,
   stageForms,
+  validateNoFutureDates,
+  validateSignedOriginal,
 } from './stage-form.ts'
 
 const {heldOn, place, attendees} = meetingFields
@@ -95,7 +95,12 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     adapt: ({file}) => (hasMeeting(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {}),
     async suggest({engagement}) {
       const opening = (await listAuditMeetings(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
-      const days = {heldOn: today(), endedOn: today(), onDay: today(), responseDueOn: await defaultResponseDueDate(deps)}
+      const days = {
+        heldOn: today(),
+        endedOn: today(),
+        onDay: today(),
+        responseDueOn: await defaultResponseDueDate(deps),
+      }
       return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
     },
     ...sectionedFormView(wrapUpSections),
@@ -121,7 +126,13 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
           await recordAuditMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
         if (issue && letter && onDay && responseDueOn)
           await attempt(async () =>
-            issueDraftReport(tx, deps, id, {...original, onDay, letter, responseDueOn, version: await currentEngagementVersion(tx, id)}),
+            issueDraftReport(tx, deps, id, {
+              ...original,
+              onDay,
+              letter,
+              responseDueOn,
+              version: await currentEngagementVersion(tx, id),
+            }),
           )
       })
       return issue

@@ -11,7 +11,12 @@ export type FindingWithResponse = FindingTable & {response: FindingResponseTable
 
 type SectionOptions = {parts: readonly (typeof displayedFindingParts)[number][]; pathOf(id: string): string}
 
-export async function findingSections(deps: Deps, findings: readonly FindingWithResponse[], {parts, pathOf}: SectionOptions, t: Translate) {
+export async function findingSections(
+  deps: Deps,
+  findings: readonly FindingWithResponse[],
+  {parts, pathOf}: SectionOptions,
+  t: Translate,
+) {
   const responseIds = findings.flatMap(({response}) => response?.id ?? [])
   const files = await listFileViewsByRecord(deps, responseFilesSubject, responseIds, t)
   return findings.map(
@@ -27,5 +32,8 @@ export async function findingSections(deps: Deps, findings: readonly FindingWith
 }
 
 /** Attaches to each finding its latest response, or null if it has none. */
-export const withLatestResponses = <F extends FindingTable>(findings: readonly F[], all: readonly FindingResponseTable[]) =>
+export const withLatestResponses = <F extends FindingTable>(
+  findings: readonly F[],
+  all: readonly FindingResponseTable[],
+) =>
   findings.map((finding) => ({...finding, response: all.findLast(({findingId}) => findingId === finding.id) ?? null}))

@@ -5,10 +5,16 @@ import type {PersonalReader} from '#web'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {type EngagementBlocker, engagementPath, isConsulting, nextEngagementState} from '../engagement/engagement.ts'
-import {listEngagementBlockers, hasMeeting, isFindingIncomplete, isFindingOpenOrDraft, isReportSent} from '../engagement/gates.ts'
-import {listEngagementApprovalRequests, type EngagementFile} from '../engagement/read-engagement.ts'
+import {
+  hasMeeting,
+  isFindingIncomplete,
+  isFindingOpenOrDraft,
+  isReportSent,
+  listEngagementBlockers,
+} from '../engagement/gates.ts'
+import {type EngagementFile, listEngagementApprovalRequests} from '../engagement/read-engagement.ts'
 import type {EngagementState} from '../engagement/tables.ts'
-import {canWorkOnEngagement} from '../programme/programme-reading.ts'
+import {canWorkOnEngagement} from '../programme/programme-loaders.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
 
 const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion', 'noReport']

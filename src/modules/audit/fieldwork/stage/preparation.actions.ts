@@ -4,7 +4,7 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {originalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
-import {optionalTickedValues, optionalText} from '#web/fields'
+import {optionalText, optionalTickedValues} from '#web/fields'
 import {scheduleAuditor} from '../../planning/schedule/slot.actions.ts'
 import type {SlotPlacement, SlotWarning} from '../../planning/schedule/slot.ts'
 import {countSpanWorkingDays} from '../../planning/schedule/working-time.ts'
@@ -65,12 +65,14 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
       if (fromDay && toDay) {
         const working = countSpanWorkingDays({fromDay, toDay}, await holidayCalendar(tx.db))
         const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
-        const hasDays = (each: string) => hasScheduledDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
+        const hasDays = (each: string) =>
+          hasScheduledDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
         const lastDayOf = await loadLastServiceDayLookup(tx.db, team)
         // Skip existing members who leave the unit before the audit, because this form cannot remove them from the
         // team.
         const leavesBefore = (each: string) =>
-          file.small.member.some(({who}) => who === each) && isAfterLastServiceDay(lastDayOf(each, file.engagement.unitId), fromDay)
+          file.small.member.some(({who}) => who === each) &&
+          isAfterLastServiceDay(lastDayOf(each, file.engagement.unitId), fromDay)
         for (const officialId of team.filter((each) => !hasDays(each) && !leavesBefore(each)))
           await attempt(
             () => scheduleAuditorDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
@@ -79,7 +81,13 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
       }
       if (!notify || !letter || !onDay) return
       await attempt(async () =>
-        issueNotice(tx, deps, id, {onDay, letter, scan, signerChanges, version: await currentEngagementVersion(tx, id)}),
+        issueNotice(tx, deps, id, {
+          onDay,
+          letter,
+          scan,
+          signerChanges,
+          version: await currentEngagementVersion(tx, id),
+        }),
       )
       await activateProgrammeIfReady(tx, {id})
     },
@@ -113,7 +121,13 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
  * Schedules an auditor's days. The first attempt accepts no warnings, so that a rejected form shows all warnings,
  * including those already ticked.
  */
-async function scheduleAuditorDays(tx: Tx, id: string, slot: SlotPlacement, {accept, reason}: Preparation, warnings: TeamWarning[]) {
+async function scheduleAuditorDays(
+  tx: Tx,
+  id: string,
+  slot: SlotPlacement,
+  {accept, reason}: Preparation,
+  warnings: TeamWarning[],
+) {
   const {officialId} = slot
   const place = (accepted: SlotWarning[]) =>
     scheduleAuditor(tx, {...slot, what: `engagement.${id}`, accept: accepted.map(({kind}) => kind), reason})

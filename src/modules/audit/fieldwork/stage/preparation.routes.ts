@@ -10,28 +10,28 @@ import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.
 import {scheduleYearPath, slotPath} from '../../planning/schedule/slot.ts'
 import {countSpanDays} from '../../planning/schedule/working-time.ts'
 import {requireAuditors} from '../../set-up.ts'
-import {engagementPath, engagementLineageId} from '../engagement/engagement.ts'
+import {engagementLineageId, engagementPath} from '../engagement/engagement.ts'
 import {suggestScopeFromLastAudit} from '../engagement/last-audit.panel.ts'
 import {auditNoticeLetter, noticeQuestions} from '../engagement/notice.page.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
 import {
+  currentAndFutureMembers,
   hasScheduledDaysFrom,
   preparationFields,
   prepareEngagement,
-  currentAndFutureMembers,
   type TeamWarning,
 } from './preparation.actions.ts'
 import {
+  assertSameJointVersion,
   draftLinks,
-  validateNoFutureDates,
-  sectionedFormView,
   jointVersion,
   loadStage,
-  validateSignedOriginal,
-  assertSameJointVersion,
   requireEngagementState,
+  sectionedFormView,
   stageForms,
+  validateNoFutureDates,
+  validateSignedOriginal,
 } from './stage-form.ts'
 
 const maxSpanDays = 366

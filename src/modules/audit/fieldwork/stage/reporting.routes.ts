@@ -14,24 +14,29 @@ import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.t
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
 import {listEngagementObjectives} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {proposeEngagementReport, saveReportOrder, removeReportOrder, saveEngagementReport} from '../report/report.actions.ts'
-import {reportOrderFields, engagementReportFields, reportSubmittedOnField} from '../report/report.fields.ts'
+import {
+  proposeEngagementReport,
+  removeReportOrder,
+  saveEngagementReport,
+  saveReportOrder,
+} from '../report/report.actions.ts'
+import {engagementReportFields, reportOrderFields, reportSubmittedOnField} from '../report/report.fields.ts'
 import {engagementReportApproval} from '../report/report.paper.ts'
-import {listReportOrders, listEngagementReports} from '../report/report.store.ts'
+import {listEngagementReports, listReportOrders} from '../report/report.store.ts'
 import {draftOrderFromFinding, engagementReportMatter, engagementReportPath} from '../report/report.ts'
 import {composeActions} from './compose.ts'
 import {findingSections, withLatestResponses} from './finding-sections.ts'
 import {listRemainingBlockers} from './next-step.page.ts'
 import {
-  flattenRowValues,
+  assertSameJointVersion,
   draftLinks,
-  sectionedFormView,
+  flattenRowValues,
+  getRecordForRow,
   jointVersion,
   loadStage,
   numberedRows,
-  getRecordForRow,
-  assertSameJointVersion,
   requireEngagementState,
+  sectionedFormView,
   stageForms,
 } from './stage-form.ts'
 
@@ -44,7 +49,10 @@ const draftFields = {
   what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
   byWhen: reportOrderFields.byWhen,
 }
-const proposal = buildProposalForm(engagementReportApproval.routes, 'audit.propose', {help: 'audit.propose.noteHelp', rows: 2})
+const proposal = buildProposalForm(engagementReportApproval.routes, 'audit.propose', {
+  help: 'audit.propose.noteHelp',
+  rows: 2,
+})
 
 const fields = {
   replies: numberedRows(replyFields),
@@ -67,9 +75,16 @@ async function load(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const [report] = await listEngagementReports(deps.db, engagement.id)
   const objectives = withNumbers(await listEngagementObjectives(deps.db, engagement.id))
-  const findings = withLatestResponses(file.findings.filter(isFindingInFollowUp), await listConfirmedResponses(deps.db, engagement.id))
+  const findings = withLatestResponses(
+    file.findings.filter(isFindingInFollowUp),
+    await listConfirmedResponses(deps.db, engagement.id),
+  )
   const stored = withNumbers(report ? await listReportOrders(deps.db, report.id) : [])
-  const drafts = findings.map((it) => ({id: it.id, number: it.number, ...draftOrderFromFinding(it, it.response, today)}))
+  const drafts = findings.map((it) => ({
+    id: it.id,
+    number: it.number,
+    ...draftOrderFromFinding(it, it.response, today),
+  }))
   const blocks = listRemainingBlockers('reporting', file, today)
   return {
     engagement,
@@ -106,7 +121,9 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     }),
     widgets: async ({report, proposes}) => ({
       summary: {rows: 6},
-      rating: {options: officeValueOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating)},
+      rating: {
+        options: officeValueOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating),
+      },
       ...(!proposes && {propose: null, route: null, note: null, submittedOn: null}),
     }),
     values: ({engagement, report, objectives, stored}) => ({
@@ -114,7 +131,11 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
       conclusion: engagement.conclusion,
       ...flattenRowValues([...objectives, ...stored], (row) => ({...row})),
     }),
-    suggest: ({orders}) => ({...flattenRowValues(orders, (order) => ({...order})), ...proposal.values(), propose: true}),
+    suggest: ({orders}) => ({
+      ...flattenRowValues(orders, (order) => ({...order})),
+      ...proposal.values(),
+      propose: true,
+    }),
     version: (read) => read.version,
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({replies = [], orders = [], ...input}, read) => [
@@ -134,7 +155,8 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
       const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
       return input.propose ? proposeEngagementReport(tx, deps, read.engagement.id, submission) : null
     },
-    redirect: (decisionId, {engagement}) => (decisionId ? proposal.redirect(decisionId) : engagementReportPath(engagement.id)),
+    redirect: (decisionId, {engagement}) =>
+      decisionId ? proposal.redirect(decisionId) : engagementReportPath(engagement.id),
     flash: (decisionId) => (decisionId ? 'audit.said.proposed' : 'report.said.written'),
   })
 }
@@ -198,7 +220,10 @@ async function buildSections(deps: Deps, read: Loaded, t: Translate) {
     {
       title: t('report.one'),
       fields: ['summary', 'rating'],
-      links: proposes && report ? draftLinks(t, engagementReportMatter, engagement.id, `${engagementReportPath(engagement.id)}/print`) : [],
+      links:
+        proposes && report
+          ? draftLinks(t, engagementReportMatter, engagement.id, `${engagementReportPath(engagement.id)}/print`)
+          : [],
     },
     {
       title: t('engagement.go.final-report'),

@@ -5,29 +5,37 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {offerSigners, paperFields, requiredScansField} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
-import {listAgencyEngagementFindings, hasAgencyHeadAccount, visibleNotice} from '../../follow-up/auditee/notice.store.ts'
-import {agencyFindingPath, noticesPath, responsesPath, needsAgencyResponse} from '../../follow-up/auditee/notice.ts'
+import {
+  hasAgencyHeadAccount,
+  listAgencyEngagementFindings,
+  visibleNotice,
+} from '../../follow-up/auditee/notice.store.ts'
+import {agencyFindingPath, needsAgencyResponse, noticesPath, responsesPath} from '../../follow-up/auditee/notice.ts'
 import {confirmResponse, saveFindingResponse} from '../../follow-up/auditee/response.actions.ts'
-import {validateFindingResponse, responseFields} from '../../follow-up/auditee/response.fields.ts'
-import {findCurrentResponses, findingResponseDefaults, clearUnusedResponseDefaults} from '../../follow-up/auditee/response.ts'
+import {responseFields, validateFindingResponse} from '../../follow-up/auditee/response.fields.ts'
+import {
+  clearUnusedResponseDefaults,
+  findCurrentResponses,
+  findingResponseDefaults,
+} from '../../follow-up/auditee/response.ts'
 import {findingVersionNumber} from '../../follow-up/finding/answer/answer.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {findingPath, displayedFindingParts} from '../../follow-up/finding/finding.ts'
+import {displayedFindingParts, findingPath} from '../../follow-up/finding/finding.ts'
 import {listFindingResponses} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {loadEngagementWithFile} from '../programme/programme-reading.ts'
+import {loadEngagementWithFile} from '../programme/programme-loaders.ts'
 import {composeActions} from './compose.ts'
 import {type FindingWithResponse, findingSections, withLatestResponses} from './finding-sections.ts'
 import {
+  assertSameJointVersion,
   flattenRowValues,
-  validateNoFutureDates,
-  sectionedFormView,
+  getRecordForRow,
   jointVersion,
   numberedRows,
-  getRecordForRow,
-  assertSameJointVersion,
+  sectionedFormView,
   stageForms,
+  validateNoFutureDates,
 } from './stage-form.ts'
 
 const {stance, reasons, action, owner, actionDueOn, files, confirm} = responseFields
@@ -36,7 +44,9 @@ const agencyFields = {...textFields, files}
 const letterFields = {...paperFields, scans: requiredScansField}
 
 const checkRows = (rows: (Input<typeof textFields> & {key: string})[]) =>
-  rows.flatMap((row) => validateFindingResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})))
+  rows.flatMap((row) =>
+    validateFindingResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})),
+  )
 
 function requireFindings({findings}: {findings: FindingWithResponse[]}): void {
   if (findings.length === 0) throw conflict('stage.problem.nothingToAnswer')
@@ -79,7 +89,9 @@ function agencyRoutes(router: Routes, deps: Deps): void {
     widgets: ({confirms}) => (confirms ? {} : {confirm: null}),
     values: ({findings}) => flattenRowValues(findings, ({response}) => ({...response})),
     suggest: ({findings}) => ({
-      ...flattenRowValues(findings, (finding) => (finding.response ? {} : findingResponseDefaults(finding, deps.clock.today()))),
+      ...flattenRowValues(findings, (finding) =>
+        finding.response ? {} : findingResponseDefaults(finding, deps.clock.today()),
+      ),
       confirm: true,
     }),
     version: (read) => read.version,
@@ -92,7 +104,9 @@ function agencyRoutes(router: Routes, deps: Deps): void {
     check: ({rows = []}, {findings}) => [
       ...checkRows(rows),
       ...rows
-        .filter(({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForRow(findings, key).response)
+        .filter(
+          ({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForRow(findings, key).response,
+        )
         .map(({key}) => problemAt(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
     ],
     async run(tx, read, {rows, confirm}, {version}) {
@@ -115,7 +129,12 @@ function agencyRoutes(router: Routes, deps: Deps): void {
  * Saves the response to one finding. A prepared response that the agency's head leaves unchanged is only confirmed, so
  * that it keeps its author's name.
  */
-async function respond(tx: Tx, finding: FindingWithResponse, {files, ...typed}: Input<typeof agencyFields>, confirm: boolean) {
+async function respond(
+  tx: Tx,
+  finding: FindingWithResponse,
+  {files, ...typed}: Input<typeof agencyFields>,
+  confirm: boolean,
+) {
   const {id, response} = finding
   const version = response?.version ?? 0
   const isUntouched =
@@ -160,7 +179,11 @@ function letterRoutes(router: Routes, deps: Deps): void {
       assertSameJointVersion(read, version)
       for (const {key, ...typed} of rows) {
         const finding = getRecordForRow(read.findings, key)
-        await recordResponseLetter(tx, deps, key, {...letter, ...clearUnusedResponseDefaults(typed, finding), version: finding.version})
+        await recordResponseLetter(tx, deps, key, {
+          ...letter,
+          ...clearUnusedResponseDefaults(typed, finding),
+          version: finding.version,
+        })
       }
     },
   })

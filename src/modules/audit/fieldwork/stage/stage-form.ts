@@ -8,10 +8,18 @@ import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type Sho
 import {problemAt} from '#web/fields'
 import type {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import type {EngagementState} from '../engagement/tables.ts'
-import {crumbsToEngagement, assertOnTeam, type EngagementWithFile, loadEngagementWithFile} from '../programme/programme-reading.ts'
+import {
+  assertOnTeam,
+  crumbsToEngagement,
+  type EngagementWithFile,
+  loadEngagementWithFile,
+} from '../programme/programme-loaders.ts'
 
 export const stageForms = (router: Routes, deps: Deps) =>
-  formGroup<EngagementWithFile>(router, deps, {messages: 'stage', above: ({engagement}, t) => crumbsToEngagement(engagement, t)})
+  formGroup<EngagementWithFile>(router, deps, {
+    messages: 'stage',
+    above: ({engagement}, t) => crumbsToEngagement(engagement, t),
+  })
 
 export async function loadStage(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
   const read = assertOnTeam(ctx, deps, await loadEngagementWithFile(ctx, deps))
@@ -75,7 +83,10 @@ export const numberedRows = <F extends Fields>(fields: F, records: readonly {id:
   })
 
 /** Flattens the values or widgets of repeated rows into one object, keyed by each row's field names. */
-export const flattenRowValues = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (row: R) => Record<string, V>) =>
+export const flattenRowValues = <R extends {id: string}, V>(
+  rows: readonly R[],
+  valuesOf: (row: R) => Record<string, V>,
+) =>
   Object.fromEntries(
     rows.flatMap((row) => Object.entries(valuesOf(row)).map(([name, value]) => [rowField(name, row.id), value])),
   )
@@ -91,7 +102,9 @@ export type StageFormSection = {
 }
 
 /** Returns the form options that display the fields in titled sections. Empty sections are omitted. */
-export const sectionedFormView = <R>(sectionsOf: (record: R, t: Translate) => StageFormSection[] | Promise<StageFormSection[]>) => ({
+export const sectionedFormView = <R>(
+  sectionsOf: (record: R, t: Translate) => StageFormSection[] | Promise<StageFormSection[]>,
+) => ({
   view: 'audit/engagement/stage',
   async model(record: R, shown: ShownForm, ctx: Ctx) {
     const page = await shown.page()

@@ -6,18 +6,18 @@ import {
   type Ctx,
   field,
   formGroup,
+  getPageReader,
   idParam,
   loadEntry,
   type PageReader,
   pageHead,
   type Routes,
-  getPageReader,
   withdrawalForm,
 } from '#web'
-import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../../planning/auditor/auditor.ts'
-import {endAuditorKin, kinWithdrawal, recordKinViewed, recordAuditorKin} from './auditor-kin.actions.ts'
+import {endAuditorKin, kinWithdrawal, recordAuditorKin, recordKinViewed} from './auditor-kin.actions.ts'
 import {type KinRow, listAuditorKin} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
 import {kinFields} from './team.fields.ts'

@@ -54,7 +54,11 @@ export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, s
 }
 
 /** The names of relatives of a unit's auditors who still work at the agency recorded. */
-export async function listAuditUnitKin(db: Reader, unitId: string, day: Day): Promise<{officialId: string; name: string}[]> {
+export async function listAuditUnitKin(
+  db: Reader,
+  unitId: string,
+  day: Day,
+): Promise<{officialId: string; name: string}[]> {
   return db
     .selectFrom('auditorKin')
     .innerJoin('official', 'official.id', 'auditorKin.officialId')

@@ -35,7 +35,12 @@ export async function trimSlotsAtDeparture<S extends SlotPlacement>(
  * Returns, for each departing auditor, the dates from the departure to the end of the period. The search for free days
  * treats them as unavailable.
  */
-export async function listPeriodsAfterDeparture(db: Reader, unitId: string, officialIds: readonly string[], {toDay}: DateSpan) {
+export async function listPeriodsAfterDeparture(
+  db: Reader,
+  unitId: string,
+  officialIds: readonly string[],
+  {toDay}: DateSpan,
+) {
   const lastDayOf = await loadLastServiceDayLookup(db, officialIds)
   return officialIds.flatMap((officialId) => {
     const lastDay = lastDayOf(officialId, unitId)

@@ -1,13 +1,13 @@
 // The memorandum in which the head of the audit unit discloses an impairment to the governor.
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
-import {linesToBlocks, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {type DocumentTemplate, findLastEditionNumber, shippedBody} from '#services/documents'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {isEngagementOver, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {formatAuditWorkPhrase, isEngagementOver} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
 
 export const disclosurePrintPath = (engagementId: string, id: string): string =>
@@ -66,7 +66,10 @@ export const disclosureMemo: DocumentTemplate = {
     return {
       record: {subject: 'Impairment', subjectId: id, unitId},
       href: disclosurePrintPath(engagement.id, id),
-      stage: isEngagementOver(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0 ? 'frozen' : 'draft',
+      stage:
+        isEngagementOver(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0
+          ? 'frozen'
+          : 'draft',
     }
   },
   // Disclosures recorded by earlier releases are rendered from their record, because archiving them now would lose the

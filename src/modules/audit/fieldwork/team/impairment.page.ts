@@ -15,7 +15,11 @@ export type ImpairmentRowContext = {engagement: EngagementRow; address: string; 
 export const impairmentRows = (all: readonly Impairment[], place: ImpairmentRowContext, reader: PageReader) =>
   all.map((impairment) => buildImpairmentRow(impairment, place, reader))
 
-function buildImpairmentRow(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentRowContext, reader: PageReader) {
+function buildImpairmentRow(
+  impairment: Impairment,
+  {engagement, address: path, open, ownId}: ImpairmentRowContext,
+  reader: PageReader,
+) {
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
   const whose = {officialId, unitId: engagement.unitId}

@@ -4,7 +4,7 @@ import {type Reader, withEvents} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import type {ImpairmentTable} from '../engagement/tables.ts'
-import {findImpairments, type Impairment, type EngagementForImpairments, type ImpairmentRecords} from './impairment.ts'
+import {type EngagementForImpairments, findImpairments, type Impairment, type ImpairmentRecords} from './impairment.ts'
 
 export type {Impairment} from './impairment.ts'
 
@@ -134,7 +134,9 @@ const impairmentColumns = [
 ] as const satisfies (keyof ImpairmentTable)[]
 type ImpairmentColumn = (typeof impairmentColumns)[number]
 
-const impairmentColumnsSql = sql.join(impairmentColumns.map((column) => sql`${sql.ref(`it.${column}`)} as ${sql.ref(column)}`))
+const impairmentColumnsSql = sql.join(
+  impairmentColumns.map((column) => sql`${sql.ref(`it.${column}`)} as ${sql.ref(column)}`),
+)
 const nullColumnsSql = sql.join(impairmentColumns.map(() => sql.lit(null)))
 
 const toImpairmentRow = (row: SourceRow, engagementId: string): ImpairmentTable => ({

@@ -6,7 +6,7 @@ import {addDays, addMonths, type Day} from '#thai'
 import {incompatibleDuties} from '../../planning/auditor/auditor.ts'
 import type {AuditorDutyTable} from '../../tables.ts'
 import type {AuditorKinTable, EngagementTable, ImpairmentKind, ImpairmentTable} from '../engagement/tables.ts'
-import {type UnitState, findUnitsCoveredByAudit} from './units-concerned.ts'
+import {findUnitsCoveredByAudit, type UnitState} from './units-concerned.ts'
 
 /**
  * An impairment of an auditor in an engagement. If `bars` is true, the auditor may neither join nor stay on the team.
@@ -72,14 +72,20 @@ type CoolingOffWindow = {since: Day; start: Day; until: Day}
 type DetectedImpairment = Pick<Impairment, 'officialId' | 'kind' | 'reference' | 'message'> & {warns?: true}
 
 /** All impairments of these officials on a day, those they declared first. */
-export function findImpairments(records: ImpairmentRecords, engagement: EngagementForImpairments, day: Day): Impairment[] {
+export function findImpairments(
+  records: ImpairmentRecords,
+  engagement: EngagementForImpairments,
+  day: Day,
+): Impairment[] {
   const window = coolingOffWindow(engagement, records.firstSlot, day)
   const concerned = findUnitsCoveredByAudit(records.units, engagement, window.since, window.until)
   const found = [
     ...findPostingImpairments(records.postings, concerned, window),
     ...findDutyImpairments(records.duties, concerned, window),
     ...findKinImpairments(records.kin, concerned, window),
-    ...(engagement.kind === 'consulting' ? [] : findConsultingImpairments(records.advised, concerned, engagement, window)),
+    ...(engagement.kind === 'consulting'
+      ? []
+      : findConsultingImpairments(records.advised, concerned, engagement, window)),
   ]
   const declared = records.rows.filter(({kind, endedOn}) => kind === 'declared' && (endedOn === null || endedOn >= day))
   return [...declared.map((row) => fromDeclaration(row, records)), ...found.map((each) => fromDetected(each, records))]
@@ -89,7 +95,11 @@ export function findImpairments(records: ImpairmentRecords, engagement: Engageme
  * Calculates the cooling-off window, from twelve months before the engagement's start until `day` or the start,
  * whichever is later. The start is the actual date, or else the first scheduled date, or else `day`.
  */
-export function coolingOffWindow({startedOn}: Pick<EngagementTable, 'startedOn'>, firstSlot: Day | null, day: Day): CoolingOffWindow {
+export function coolingOffWindow(
+  {startedOn}: Pick<EngagementTable, 'startedOn'>,
+  firstSlot: Day | null,
+  day: Day,
+): CoolingOffWindow {
   const start = startedOn ?? firstSlot ?? day
   return {since: addMonths(start, -12), start, until: start > day ? start : day}
 }
@@ -97,7 +107,11 @@ export function coolingOffWindow({startedOn}: Pick<EngagementTable, 'startedOn'>
 const isWithin = ({since, until}: CoolingOffWindow, from: Day | null, to: Day | null): boolean =>
   (from === null || from <= until) && (to === null || to >= since)
 
-function findPostingImpairments(postings: readonly Posting[], concerned: ReadonlySet<string>, window: CoolingOffWindow): DetectedImpairment[] {
+function findPostingImpairments(
+  postings: readonly Posting[],
+  concerned: ReadonlySet<string>,
+  window: CoolingOffWindow,
+): DetectedImpairment[] {
   const byOfficial = Map.groupBy(postings, ({officialId}) => officialId)
   return [...byOfficial].flatMap(([officialId, rows]) => {
     const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))
@@ -122,7 +136,11 @@ function findPostingImpairments(postings: readonly Posting[], concerned: Readonl
  * everywhere if it names no agency. A committee seat is only a warning. Duties forbidden to all auditors are checked
  * elsewhere, regardless of the engagement.
  */
-const findDutyImpairments = (all: ImpairmentRecords['duties'], concerned: ReadonlySet<string>, window: CoolingOffWindow): DetectedImpairment[] =>
+const findDutyImpairments = (
+  all: ImpairmentRecords['duties'],
+  concerned: ReadonlySet<string>,
+  window: CoolingOffWindow,
+): DetectedImpairment[] =>
   all
     .filter(({agencyId}) => agencyId === null || concerned.has(agencyId))
     .filter(({fromDay, toDay}) => isWithin(window, fromDay, toDay))
@@ -133,7 +151,11 @@ const findDutyImpairments = (all: ImpairmentRecords['duties'], concerned: Readon
       return {officialId, kind: 'duty', reference: id, message: {key, values}, ...(incompatible ? {} : {warns: true})}
     })
 
-const findKinImpairments = (all: ImpairmentRecords['kin'], concerned: ReadonlySet<string>, {start}: CoolingOffWindow): DetectedImpairment[] =>
+const findKinImpairments = (
+  all: ImpairmentRecords['kin'],
+  concerned: ReadonlySet<string>,
+  {start}: CoolingOffWindow,
+): DetectedImpairment[] =>
   all
     .filter(({agencyId, endedOn}) => concerned.has(agencyId) && (endedOn === null || endedOn >= start))
     .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: personalReasonMessage}))
@@ -141,7 +163,12 @@ const findKinImpairments = (all: ImpairmentRecords['kin'], concerned: ReadonlySe
 /** The generic message that other users see in place of an impairment's private details. */
 export const personalReasonMessage: Message = {key: 'team.impairment.personal'}
 
-const findConsultingImpairments = (all: readonly ConsultingMembership[], concerned: ReadonlySet<string>, {id}: EngagementForImpairments, window: CoolingOffWindow): DetectedImpairment[] =>
+const findConsultingImpairments = (
+  all: readonly ConsultingMembership[],
+  concerned: ReadonlySet<string>,
+  {id}: EngagementForImpairments,
+  window: CoolingOffWindow,
+): DetectedImpairment[] =>
   all
     .filter(
       ({engagementId, agencyId, fromDay, toDay}) =>

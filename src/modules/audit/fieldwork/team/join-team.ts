@@ -30,17 +30,27 @@ export async function joinTeam(
   const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
   const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= tx.today))
   const names = await auditorNames(tx.db, [officialId])
-  await engagementMembers.add(tx, {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'}, 'member-assigned', {
-    unitId: engagement.unitId,
-    after: {auditor: names.get(officialId) ?? null},
-  })
+  await engagementMembers.add(
+    tx,
+    {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'},
+    'member-assigned',
+    {
+      unitId: engagement.unitId,
+      after: {auditor: names.get(officialId) ?? null},
+    },
+  )
 }
 
 /**
  * Ends the memberships of auditors who have left the unit by `day`. By default only the lead's membership is checked,
  * so that another auditor can become lead.
  */
-export async function endDepartedMemberships(tx: Tx, {id, unitId}: EngagementTable, day: Day, memberships?: EngagementMemberTable[]) {
+export async function endDepartedMemberships(
+  tx: Tx,
+  {id, unitId}: EngagementTable,
+  day: Day,
+  memberships?: EngagementMemberTable[],
+) {
   const team = memberships ?? (await listTeamMembersFrom(tx.db, id, day)).filter(({role}) => role === 'lead')
   const lastDayOf = await loadAuditorsLastDays(tx.db, team)
   const reason = translator('th')('auditHandover.leftUnit')

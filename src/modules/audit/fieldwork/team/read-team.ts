@@ -23,7 +23,12 @@ export type TeamPageData = {
   affirmed: Map<string, Day>
 }
 
-export async function readTeam(db: Reader, ability: Ability, engagement: EngagementRow, today: Day): Promise<TeamPageData> {
+export async function readTeam(
+  db: Reader,
+  ability: Ability,
+  engagement: EngagementRow,
+  today: Day,
+): Promise<TeamPageData> {
   const {id, unitId} = engagement
   const inspects = can(ability, 'read', 'AuditUnit', {id: unitId, unitId})
   const auditors = inspects ? (await visibleAuditors(db, ability)).filter((each) => each.unitId === unitId) : []
@@ -44,7 +49,11 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
  * Returns the ids of the auditors with a possible conflict of interest at the agency. Such a conflict bars an auditor
  * only once declared as an impairment.
  */
-export const findAuditorsWithPossibleConflict = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
+export const findAuditorsWithPossibleConflict = async (
+  deps: Deps,
+  engagement: EngagementRow,
+  auditors: readonly AuditorRow[],
+) =>
   isEngagementOver(engagement)
     ? new Set<string>()
     : findConflictedPeople(

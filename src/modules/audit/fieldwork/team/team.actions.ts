@@ -4,7 +4,7 @@
 import {type Actor, assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {assertOfficialStays} from '#modules/personnel'
-import {findOpenAccountId, endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
+import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {auditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
@@ -12,12 +12,20 @@ import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
-import {assertNotApiToken} from '../stage/sign-tick.ts'
+import {assertNotApiToken} from '../stage/sign-checkbox.ts'
 import {impairments, listImpairments} from './impairment.store.ts'
 import {endDepartedMemberships} from './join-team.ts'
-import type {NewTeamMember, NewPeer} from './team.fields.ts'
-import {hasSignedOff, engagementMembers, listTeamMemberships, officialOfAccount, engagementPeers, listEngagementPeers, mapPreparersToOfficials} from './team.store.ts'
-import {isMembershipActiveOn, isActiveOnOrAfter, type memberRoles, membershipsOverlap} from './team.ts'
+import type {NewPeer, NewTeamMember} from './team.fields.ts'
+import {
+  engagementMembers,
+  engagementPeers,
+  hasSignedOff,
+  listEngagementPeers,
+  listTeamMemberships,
+  mapPreparersToOfficials,
+  officialOfAccount,
+} from './team.store.ts'
+import {isActiveOnOrAfter, isMembershipActiveOn, type memberRoles, membershipsOverlap} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
 
@@ -71,7 +79,9 @@ export async function ensureTeamMember(
   const {problems} = await loadCandidate(tx, await lockOpenEngagement(tx, id, 'lead', null), officialId, fromDay)
   if (problems.length > 0) throw invalid(problems)
   const place = async () =>
-    (await listTeamMemberships(tx.db, id)).findLast((it) => it.officialId === officialId && isActiveOnOrAfter(it, fromDay))
+    (await listTeamMemberships(tx.db, id)).findLast(
+      (it) => it.officialId === officialId && isActiveOnOrAfter(it, fromDay),
+    )
   if (!(await place())) await assignTeamMember(tx, id, {officialId, role: 'member', fromDay})
   return orNotFound(await place())
 }
@@ -89,7 +99,9 @@ export async function changeTeamLead(
   if (chosen.role === 'lead' || !isMembershipActiveOn(chosen, day)) throw conflict('refusal.changed')
   await loadCandidate(tx, row, chosen.officialId, day)
   await endDepartedMemberships(tx, row, day)
-  const leads = (await listTeamMemberships(tx.db, id)).filter((member) => member.role === 'lead' && isActiveOnOrAfter(member, day))
+  const leads = (await listTeamMemberships(tx.db, id)).filter(
+    (member) => member.role === 'lead' && isActiveOnOrAfter(member, day),
+  )
   for (const lead of leads) await changeMemberRole(tx, lead, 'member', day)
   await changeMemberRole(tx, chosen, 'lead', day)
   const names = await loadMemberNames(tx, [chosen, ...leads])
@@ -268,7 +280,6 @@ export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
   const event = {unitId: engagement.unitId, after: {auditor: tx.actor.name}}
   await engagementMembers.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)
 }
-
 
 /**
  * Declares an impairment of the actor's own objectivity. No one can declare on another auditor's behalf.

@@ -8,8 +8,8 @@ import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {type ImpairmentRowContext, impairmentRows, possibleConflictRow} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
-import {type UnfinishedWorkCounts, countMemberUnfinishedWork, type TeamPageData} from './read-team.ts'
-import {isMembershipActiveOn, isActiveOnOrAfter, teamPath} from './team.ts'
+import {countMemberUnfinishedWork, type TeamPageData, type UnfinishedWorkCounts} from './read-team.ts'
+import {isActiveOnOrAfter, isMembershipActiveOn, teamPath} from './team.ts'
 
 /** The team, its members' impairments, and the reviewers from outside. */
 export function teamPage(
@@ -65,7 +65,8 @@ export function teamPage(
   }
 }
 
-const isNow = ({fromDay, toDay}: EngagementDetailRow, today: string) => isMembershipActiveOn({fromDay: fromDay ?? '', toDay}, today)
+const isNow = ({fromDay, toDay}: EngagementDetailRow, today: string) =>
+  isMembershipActiveOn({fromDay: fromDay ?? '', toDay}, today)
 
 /** Builds the notice that names the current members who are barred by an impairment and must leave the team. */
 function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageReader) {
@@ -94,7 +95,8 @@ function buildMemberRows(read: TeamPageData, leads: boolean, {lang, today, t}: P
   return sorted.map((each) => {
     const at = rank(each)
     const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
-    const left = at === 2 && !stays.has(who) ? describeUnfinishedWork(countMemberUnfinishedWork(read, who ?? '', today), t) : []
+    const left =
+      at === 2 && !stays.has(who) ? describeUnfinishedWork(countMemberUnfinishedWork(read, who ?? '', today), t) : []
     return {
       id,
       name: whoName ?? '',

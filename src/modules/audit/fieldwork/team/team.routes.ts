@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
 import {fullName} from '#thai'
@@ -9,9 +9,9 @@ import {
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   loadEntry,
   type Routes,
-  getPageReader,
   show,
   withdrawalForm,
 } from '#web'
@@ -21,16 +21,16 @@ import {requireAuditors, unlinkedAccountRefusal} from '../../set-up.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {loadRequestedEngagement} from '../programme/programme-reading.ts'
+import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {discloseImpairment, draftDisclosure} from './disclosure.actions.ts'
 import {disclosureMemo, disclosurePrintPath} from './disclosure.paper.ts'
 import {impairmentById, listImpairments} from './impairment.store.ts'
 import {impairmentKey} from './impairment.ts'
-import {countMemberUnfinishedWork, readTeam, findAuditorsWithPossibleConflict} from './read-team.ts'
+import {countMemberUnfinishedWork, findAuditorsWithPossibleConflict, readTeam} from './read-team.ts'
 import * as act from './team.actions.ts'
-import {disclosureFields, teamMemberFields, peerFields} from './team.fields.ts'
+import {disclosureFields, peerFields, teamMemberFields} from './team.fields.ts'
 import {describeUnfinishedWork, teamPage} from './team.page.ts'
-import {listTeamMemberships, listEngagementPeers} from './team.store.ts'
+import {listEngagementPeers, listTeamMemberships} from './team.store.ts'
 import {teamPath} from './team.ts'
 
 const teamRoute = `${engagementsPath}/:id/team`
@@ -73,7 +73,9 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     async page({entry: member, ...engagement}, t, ctx) {
       const data = await readTeam(db, ctx.state.caller.ability, engagement, clock.today())
       const name = data.file.small.member.find(({id}) => id === member.id)?.whoName ?? ''
-      const what = describeUnfinishedWork(countMemberUnfinishedWork(data, member.officialId, clock.today()), t).join(' · ')
+      const what = describeUnfinishedWork(countMemberUnfinishedWork(data, member.officialId, clock.today()), t).join(
+        ' · ',
+      )
       const lead = `${t('team.form.removal.lead')} ${t('team.form.removal.who', {name})}`
       return {lead: what ? `${lead} ${t('team.leftOpen', {what})}` : lead}
     },
@@ -156,7 +158,8 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     page: ({impairment: {message}}, t) => ({
       lead: `${t('team.form.disclosureDraft.lead')} ${t(message.key, message.values)}`,
     }),
-    run: (tx, {id, impairment}, input, {version}) => draftDisclosure(tx, id, impairmentKey(impairment), {...input, version}),
+    run: (tx, {id, impairment}, input, {version}) =>
+      draftDisclosure(tx, id, impairmentKey(impairment), {...input, version}),
   })
   form('disclosure', {
     path: `${teamRoute}/impairments/:impairment/disclosure`,

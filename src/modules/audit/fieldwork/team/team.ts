@@ -13,7 +13,8 @@ import {requireUnimpaired} from './unimpaired.ts'
  */
 export async function requireTeamMember(tx: Tx, engagement: EngagementTable): Promise<void> {
   if (can(tx.ability, 'lead', 'Engagement', engagement)) return
-  if (!(await isTeamMember(tx.db, engagement.id, tx.actor.officialId, tx.today))) throw forbidden('team.problem.notMember')
+  if (!(await isTeamMember(tx.db, engagement.id, tx.actor.officialId, tx.today)))
+    throw forbidden('team.problem.notMember')
   await requireUnimpaired(tx, engagement)
 }
 
@@ -21,12 +22,14 @@ export const teamPath = (id: string): string => `${engagementPath(id)}/team`
 
 type Dated = Pick<EngagementMemberTable, 'fromDay' | 'toDay'>
 
-export const isMembershipActiveOn = ({fromDay, toDay}: Dated, day: Day): boolean => fromDay <= day && (toDay === null || day <= toDay)
+export const isMembershipActiveOn = ({fromDay, toDay}: Dated, day: Day): boolean =>
+  fromDay <= day && (toDay === null || day <= toDay)
 
 /** Whether a membership is still running on `day` or starts later. */
 export const isActiveOnOrAfter = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean => toDay === null || day <= toDay
 
 /** Whether two periods overlap. */
-export const membershipsOverlap = (a: Dated, b: Dated): boolean => isActiveOnOrAfter(a, b.fromDay) && isActiveOnOrAfter(b, a.fromDay)
+export const membershipsOverlap = (a: Dated, b: Dated): boolean =>
+  isActiveOnOrAfter(a, b.fromDay) && isActiveOnOrAfter(b, a.fromDay)
 
 export const memberRoles = ['lead', 'member'] as const

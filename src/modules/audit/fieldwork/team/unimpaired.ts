@@ -10,7 +10,8 @@ import {listImpairments} from './impairment.store.ts'
  * @throws Refusal forbidden
  */
 export async function requireUnimpaired(tx: Tx, engagement: EngagementTable): Promise<void> {
-  if (await isBarredByImpairment(tx.db, engagement, tx.actor.officialId, tx.today)) throw forbidden('team.problem.impaired')
+  if (await isBarredByImpairment(tx.db, engagement, tx.actor.officialId, tx.today))
+    throw forbidden('team.problem.impaired')
 }
 
 /** Whether an impairment keeps this official from auditing the agency today. */

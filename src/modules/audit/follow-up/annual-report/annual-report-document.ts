@@ -1,13 +1,20 @@
 // Builds the text of the audit unit's annual report, always in Thai.
 
 import {translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, linesToBlocks} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, numericCell} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {tortBlocks, findingDebtBlocks} from '../finding/finding.paper.ts'
+import {findingDebtBlocks, tortBlocks} from '../finding/finding.paper.ts'
 import {describeBalances} from '../finding/opening-balance.ts'
-import {annualReportMatter, formatAuditOutcomes, type LabelledCount, type AnnualAuditFigures, requiredAnnualReportParts, countReportsDue} from './annual-report.ts'
+import {
+  type AnnualAuditFigures,
+  annualReportMatter,
+  countReportsDue,
+  formatAuditOutcomes,
+  type LabelledCount,
+  requiredAnnualReportParts,
+} from './annual-report.ts'
 
 const t = translator('th')
 
@@ -43,7 +50,9 @@ export const annualReportBody = (row: AnnualAuditReportTable, figures: AnnualAud
         ...linesToBlocks(row[part] ?? '-'),
       ]),
     },
-    optional: {ภาพรวม: row.overview ? [headingBlock(t('annualReport.part.overview')), ...linesToBlocks(row.overview)] : []},
+    optional: {
+      ภาพรวม: row.overview ? [headingBlock(t('annualReport.part.overview')), ...linesToBlocks(row.overview)] : [],
+    },
   })
 
 const resultBlocks = (figures: AnnualAuditFigures): DocumentBlock[] => [
@@ -66,7 +75,10 @@ const resultBlocks = (figures: AnnualAuditFigures): DocumentBlock[] => [
   {
     kind: 'table',
     head: [documentCell('ผู้ตรวจสอบภายใน'), numericCell('ชั่วโมงอบรม')],
-    rows: figures.training.map(({label, minutes}) => [documentCell(label), numericCell(formatRecordedSum(minutes, hours))]),
+    rows: figures.training.map(({label, minutes}) => [
+      documentCell(label),
+      numericCell(formatRecordedSum(minutes, hours)),
+    ]),
   },
 ]
 

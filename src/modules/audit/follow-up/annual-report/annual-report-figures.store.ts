@@ -6,9 +6,9 @@ import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
-import {isConsulting, engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
+import {engagementLineageId, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
-import {listAnnualPlanEditions, findAnnualPlanByYear} from '../../planning/plan/annual-audit-plan.store.ts'
+import {findAnnualPlanByYear, listAnnualPlanEditions} from '../../planning/plan/annual-audit-plan.store.ts'
 import {loadCarryOverOutcomes} from '../../planning/plan/carry-over.store.ts'
 import {listPlanEditionItems} from '../../planning/plan/plan-item.store.ts'
 import {listFindingDebts} from '../finding/balance.ts'
@@ -16,7 +16,14 @@ import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.sto
 import {loadSeverityLevels} from '../finding/severity.ts'
 import {loadTortTotals} from '../tort/tort-totals.store.ts'
 import {findLastAnnualClosing} from './annual-report.store.ts'
-import {type AuditOutcome, findingAgeBand, findingAgeBands, type LabelledCount, type AnnualAuditFigures, type AnnualReportPeriod} from './annual-report.ts'
+import {
+  type AnnualAuditFigures,
+  type AnnualReportPeriod,
+  type AuditOutcome,
+  findingAgeBand,
+  findingAgeBands,
+  type LabelledCount,
+} from './annual-report.ts'
 
 /**
  * Lists the outcome of each audit that was due in a fiscal year. All of the annual report's audit counts are derived
@@ -82,7 +89,9 @@ async function auditFigures(deps: Deps, db: Reader, span: AnnualReportPeriod, ye
  */
 async function loadPlanItemsAsOf(db: Reader, {unitId, asOf}: AnnualReportPeriod, year: number) {
   const plan = await findAnnualPlanByYear(db, unitId, year)
-  const approved = (await listAnnualPlanEditions(db, plan ? [plan.id] : [])).filter(({approvedOn}) => approvedOn !== null)
+  const approved = (await listAnnualPlanEditions(db, plan ? [plan.id] : [])).filter(
+    ({approvedOn}) => approvedOn !== null,
+  )
   const editions = approved.filter((each) => (each.approvedOn ?? '') <= asOf || each === approved.at(-1))
   const [items = [], ...earlier] = await Promise.all(editions.map(({id}) => listPlanEditionItems(db, id)))
   const dropped = new Map(earlier.flat().map((item) => [item.lineageId, item]))
@@ -94,7 +103,13 @@ async function loadPlanItemsAsOf(db: Reader, {unitId, asOf}: AnnualReportPeriod,
  * Loads, with their outcomes as of `asOf`: the year's engagements, earlier engagements still unreported when the year
  * began, and any engagement that started an item of the year's plan.
  */
-async function loadEngagementsAsOf(deps: Deps, db: Reader, {unitId, from, asOf}: AnnualReportPeriod, year: number, lineageIds: string[]) {
+async function loadEngagementsAsOf(
+  deps: Deps,
+  db: Reader,
+  {unitId, from, asOf}: AnnualReportPeriod,
+  year: number,
+  lineageIds: string[],
+) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
@@ -141,7 +156,13 @@ async function loadEngagementsAsOf(deps: Deps, db: Reader, {unitId, from, asOf}:
  * Calculates the annual report's figures for a unit's fiscal year. The number of queries does not grow with the amount
  * of work.
  */
-export async function calculateAnnualAuditFigures(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<AnnualAuditFigures> {
+export async function calculateAnnualAuditFigures(
+  deps: Deps,
+  db: Reader,
+  unitId: string,
+  year: number,
+  today: Day,
+): Promise<AnnualAuditFigures> {
   const end = fiscalYearEnd(year)
   const span = {unitId, from: fiscalYearStart(year), asOf: today < end ? today : end}
   return {

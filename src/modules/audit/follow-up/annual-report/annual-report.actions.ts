@@ -1,6 +1,12 @@
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {listRecordDecisions, type ApprovalResult, resolveProposalDate, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  listRecordDecisions,
+  resolveProposalDate,
+  submitForApproval,
+} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {applyOfficeWording} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
@@ -41,7 +47,13 @@ export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}:
 export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const row = await lockDraftReport(tx, id, 'propose')
   if (missingAnnualReportParts(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await calculateAnnualAuditFigures(deps, tx.db, row.unitId, row.fiscalYear, resolveProposalDate(tx, input))
+  const figures = await calculateAnnualAuditFigures(
+    deps,
+    tx.db,
+    row.unitId,
+    row.fiscalYear,
+    resolveProposalDate(tx, input),
+  )
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),

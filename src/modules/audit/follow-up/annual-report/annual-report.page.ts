@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
@@ -8,22 +8,23 @@ import {reportTones} from '../../approval.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {formatTortTotals, describeDebtStatus} from '../finding/balance.ts'
+import {describeDebtStatus, formatTortTotals} from '../finding/balance.ts'
 import {describeBalances} from '../finding/opening-balance.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
+  type AnnualAuditFigures,
   annualReportPath,
   annualReportsPath,
-  formatAuditOutcomes,
-  type LabelledCount,
-  type AnnualAuditFigures,
-  isFirstDraft,
-  missingAnnualReportParts,
-  countReportsDue,
   annualReportTextParts,
+  countReportsDue,
+  formatAuditOutcomes,
+  isFirstDraft,
+  type LabelledCount,
+  missingAnnualReportParts,
 } from './annual-report.ts'
 
-export const formatAnnualReportName = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
+export const formatAnnualReportName = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) =>
+  t('annualReport.ofYear', {year})
 
 const statusBadge = ({state}: AnnualAuditReportTable, t: Translate) => ({
   tone: reportTones[state],

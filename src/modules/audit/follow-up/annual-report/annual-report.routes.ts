@@ -10,34 +10,40 @@ import {
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   loadById,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
 } from '#web'
 import {recordAnnualReportFromPaper} from '../../from-paper/annual-report.actions.ts'
 import {notedOnPaperFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {listApprovalRefs, auditProposalForm} from '../../paper-refs.ts'
+import {auditProposalForm, listApprovalRefs} from '../../paper-refs.ts'
 import {plannableYearSchema} from '../../planning/universe/auditable.ts'
-import {notesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
+import {loadRecordWarningNotes, notesForSigner} from '../../signer-notes.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {annualReportTextFields} from './annual-report.fields.ts'
-import {annualReportCrumbs, annualReportFrame, annualReportList, annualReportPage, formatAnnualReportName} from './annual-report.page.ts'
+import {
+  annualReportCrumbs,
+  annualReportFrame,
+  annualReportList,
+  annualReportPage,
+  formatAnnualReportName,
+} from './annual-report.page.ts'
 import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
-  isFirstDraft,
+  annualReportTextParts,
   isAnnualReportFromPaper,
+  isFirstDraft,
   missingAnnualReportParts,
   readAnnualFigures,
-  annualReportTextParts,
 } from './annual-report.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
@@ -83,7 +89,10 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,
-    above: (row, t) => [...annualReportCrumbs(t), {label: formatAnnualReportName(row, t), href: annualReportPath(row.id)}],
+    above: (row, t) => [
+      ...annualReportCrumbs(t),
+      {label: formatAnnualReportName(row, t), href: annualReportPath(row.id)},
+    ],
   })
   form('edit', {
     path: `${reportRoute}/edit`,
@@ -99,7 +108,8 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     async model(_, {page, state}, ctx) {
       const t = translatorFor(ctx)
       const theirs = state.merge ? undefined : (state.detail.theirs as AnnualAuditReportTable | undefined)
-      const parts = theirs && annualReportTextParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
+      const parts =
+        theirs && annualReportTextParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
       return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
     },
     run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),

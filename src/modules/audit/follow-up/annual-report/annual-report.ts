@@ -6,7 +6,7 @@ import type {UnitStatus} from '#services/handover'
 import type {Day} from '#thai'
 import {type CarryOverOutcome, formatCarryOverOutcome} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import type {TortTotals, FindingDebt} from '../finding/balance.ts'
+import type {FindingDebt, TortTotals} from '../finding/balance.ts'
 import type {PeriodBalances} from '../finding/opening-balance.ts'
 import {annualFiguresSchema} from './annual-figures.schema.ts'
 
@@ -29,8 +29,9 @@ export const requiredAnnualReportParts = [
 
 export const annualReportTextParts = ['overview', ...requiredAnnualReportParts] as const
 
-export const missingAnnualReportParts = (row: Pick<AnnualAuditReportTable, (typeof requiredAnnualReportParts)[number]>) =>
-  requiredAnnualReportParts.filter((part) => (row[part] ?? '') === '')
+export const missingAnnualReportParts = (
+  row: Pick<AnnualAuditReportTable, (typeof requiredAnnualReportParts)[number]>,
+) => requiredAnnualReportParts.filter((part) => (row[part] ?? '') === '')
 
 /** Whether the annual report was recorded from paper. Such a report has only a scan, and no stored document. */
 export const isAnnualReportFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>

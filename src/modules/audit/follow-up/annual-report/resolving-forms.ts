@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
 import {annualReportOfYear} from './annual-report.store.ts'

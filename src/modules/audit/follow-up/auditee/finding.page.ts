@@ -8,16 +8,16 @@ import {formatFindingAmounts} from '../finding/balance.ts'
 import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
 import {displayedFindingParts} from '../finding/finding.ts'
 import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
-import {isFindingInFollowUp, isOrderStep, isCorrectiveActionUnderWay} from '../finding/follow-up/follow-up.ts'
+import {isCorrectiveActionUnderWay, isFindingInFollowUp, isOrderStep} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import {hasDeadline, formatAgencyMergerNote} from './notice.page.ts'
+import {formatAgencyMergerNote, hasDeadline} from './notice.page.ts'
 import {
   agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
+  agencyProgressPercent,
   noticePath,
   noticesPath,
-  agencyProgressPercent,
   responsesPath,
 } from './notice.ts'
 import {canSubmitFindingResponse} from './response.actions.ts'

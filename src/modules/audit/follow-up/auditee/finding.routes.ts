@@ -1,32 +1,38 @@
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, pluckIds, orNotFound} from '#lib'
+import {conflict, forbidden, orNotFound, pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import {attachedFlash, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, idParam, type Routes, getPageReader, show} from '#web'
-import {responseFilesSubject, findingVersionNumber} from '../finding/answer/answer.ts'
+import {type Ctx, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
+import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
 import {listFindingEditions} from '../finding/edition/edition.store.ts'
-import {type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, listFindingResponses} from '../finding/follow-up/follow-up.store.ts'
-import {progressFilesSubject, isFindingInFollowUp, isCorrectiveActionUnderWay} from '../finding/follow-up/follow-up.ts'
-import {agencyFindingPage} from './finding.page.ts'
-import {listAgencyEngagementFindings, hasAgencyHeadAccount} from './notice.store.ts'
-import {agencyFindingPath, noticesPath, needsAgencyResponse} from './notice.ts'
 import {
-  requestFindingExtension,
+  type FollowUpFindingRow,
+  findPermittedFinding,
+  listFindingFollowUps,
+  listFindingResponses,
+} from '../finding/follow-up/follow-up.store.ts'
+import {isCorrectiveActionUnderWay, isFindingInFollowUp, progressFilesSubject} from '../finding/follow-up/follow-up.ts'
+import {agencyFindingPage} from './finding.page.ts'
+import {hasAgencyHeadAccount, listAgencyEngagementFindings} from './notice.store.ts'
+import {agencyFindingPath, needsAgencyResponse, noticesPath} from './notice.ts'
+import {
   confirmCompletion,
   confirmResponse,
-  saveFindingResponse,
   removeResponseFile,
   reportFindingProgress,
+  requestFindingExtension,
   returnCompletion,
   returnResponse,
+  saveFindingResponse,
 } from './response.actions.ts'
-import {validateFindingResponse, filesField, responseFields} from './response.fields.ts'
-import {findCurrentResponses, findingResponseDefaults, clearUnusedResponseDefaults} from './response.ts'
+import {filesField, responseFields, validateFindingResponse} from './response.fields.ts'
+import {clearUnusedResponseDefaults, findCurrentResponses, findingResponseDefaults} from './response.ts'
 
 const findingRoute = agencyFindingPath(':id')
 
-const canConfirm = (ctx: Ctx, finding: FollowUpFindingRow) => can(ctx.state.caller.ability, 'confirm', 'Finding', finding)
+const canConfirm = (ctx: Ctx, finding: FollowUpFindingRow) =>
+  can(ctx.state.caller.ability, 'confirm', 'Finding', finding)
 
 function requireUnderWay(finding: FollowUpFindingRow): void {
   if (!isCorrectiveActionUnderWay(finding))
@@ -88,7 +94,12 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     }),
     check: validateFindingResponse,
     async run(tx, finding, {files, ...input}, {version}) {
-      const attached = await saveFindingResponse(tx, finding.id, {...clearUnusedResponseDefaults(input, finding), version}, files)
+      const attached = await saveFindingResponse(
+        tx,
+        finding.id,
+        {...clearUnusedResponseDefaults(input, finding), version},
+        files,
+      )
       return attachedFlash(input.confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered', attached)
     },
     flash: (message) => message,
@@ -170,16 +181,24 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageReader(ctx, deps)
   const followUps = await listFindingFollowUps(db, finding.id)
   const responses = await listFindingResponses(db, finding.id)
-  const filesOf = (subject: string, rows: {id: string}[]) => listFileViewsByRecord(deps, subject, pluckIds(rows), reader.t)
+  const filesOf = (subject: string, rows: {id: string}[]) =>
+    listFileViewsByRecord(deps, subject, pluckIds(rows), reader.t)
   const data = {
     finding,
     responses,
     followUps,
     editions:
-      finding.edition === null ? [] : (await listFindingEditions(db, finding.id)).filter(({state}) => state === 'issued'),
-    files: new Map([...(await filesOf(progressFilesSubject, followUps)), ...(await filesOf(responseFilesSubject, responses))]),
+      finding.edition === null
+        ? []
+        : (await listFindingEditions(db, finding.id)).filter(({state}) => state === 'issued'),
+    files: new Map([
+      ...(await filesOf(progressFilesSubject, followUps)),
+      ...(await filesOf(responseFilesSubject, responses)),
+    ]),
     successor: finding.agencyClosedOn === null ? null : await findSuccessorUnit(db, finding.agencyId),
-    unanswered: (await listAgencyEngagementFindings(db, reader.ability, finding.engagementId ?? '')).filter(needsAgencyResponse),
+    unanswered: (await listAgencyEngagementFindings(db, reader.ability, finding.engagementId ?? '')).filter(
+      needsAgencyResponse,
+    ),
     headed: finding.doneAwaitsHeadOn === null || (await hasAgencyHeadAccount(db, finding.agencyId, reader.today)),
   }
   show(ctx, deps, 'audit/auditee/finding', agencyFindingPage(data, reader))

@@ -1,22 +1,22 @@
 import type {SuccessorUnit} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
-import {callout, fact, type PageReader, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, callout, fact, type PageReader, pageHead, withQuery} from '#web'
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import type {DocumentRequestRow} from '../../fieldwork/request/document-request.store.ts'
-import type {AgencyFindingRow, NoticeRow, listOrdersToAgency} from './notice.store.ts'
+import type {AgencyFindingRow, listOrdersToAgency, NoticeRow} from './notice.store.ts'
 import {
   agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
+  agencyProgressPercent,
   agencyRequestPath,
+  needsAgencyResponse,
   noticePath,
   noticeState,
   noticesPath,
   noticeTones,
-  agencyProgressPercent,
   responsesPath,
-  needsAgencyResponse,
 } from './notice.ts'
 
 export const noticePageSize = 50

@@ -10,10 +10,10 @@ import {
   fact,
   field,
   formGroup,
+  getPageReader,
   idParam,
   parseQueryParams,
   type Routes,
-  getPageReader,
   type ShownForm,
   show,
 } from '#web'
@@ -22,9 +22,9 @@ import {listAmendmentsAfterReport} from '../../fieldwork/report/report-since.pag
 import {deliverRequestedDocuments} from '../../fieldwork/request/document-request.actions.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import {
-  listUndeliveredRequests,
   type DocumentRequestRow,
   listDocumentRequests,
+  listUndeliveredRequests,
   visibleDocumentRequest,
 } from '../../fieldwork/request/document-request.store.ts'
 import {documentRequestSubject} from '../../fieldwork/request/document-request.ts'
@@ -32,10 +32,10 @@ import {agencyFindingRoutes} from './finding.routes.ts'
 import {formatAgencyMergerNote, maxPendingAgencyItems, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
 import {
   listAgencyEngagementFindings,
-  listAuditNotices,
   listAgencyOpenFindings,
-  listOrdersToAgency,
+  listAuditNotices,
   listClosedFindingsWithDebt,
+  listOrdersToAgency,
   visibleNotice,
 } from './notice.store.ts'
 import {agencyRequestPath, noticePath, noticesPath} from './notice.ts'
@@ -78,7 +78,11 @@ async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form,
       {label: t('auditee.request.one'), href: null},
     ],
     badge: documentRequestBadge(row, today, t),
-    merged: formatAgencyMergerNote(row, row.agencyClosedOn === null ? null : await findSuccessorUnit(deps.db, row.agencyId), reader),
+    merged: formatAgencyMergerNote(
+      row,
+      row.agencyClosedOn === null ? null : await findSuccessorUnit(deps.db, row.agencyId),
+      reader,
+    ),
     what: row.what,
     facts: [
       fact(t('auditee.request.letter'), row.letter),

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {agencyHeadRoles} from '../../fieldwork/engagement/abilities.ts'
 import {ordersWithFindings} from '../../fieldwork/report/order.ts'
-import {listReportOrders, listEngagementReports} from '../../fieldwork/report/report.store.ts'
+import {listEngagementReports, listReportOrders} from '../../fieldwork/report/report.store.ts'
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {balanceColumns, listEngagementFindings} from '../finding/finding.store.ts'
@@ -111,7 +111,11 @@ const findings = (db: Reader, rows: SqlCondition) =>
 export type AgencyFindingRow = Awaited<ReturnType<typeof listAgencyOpenFindings>>[number]
 
 const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
-  findings(db, rows).where('finding.state', 'in', openFindingStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
+  findings(db, rows)
+    .where('finding.state', 'in', openFindingStates)
+    .orderBy('nextDueOn')
+    .orderBy('finding.id')
+    .limit(limit),
 )
 
 /** Lists the findings that the user's agency still has to respond to or correct, earliest due date first. */
@@ -140,7 +144,9 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
     .where('finding.toReturn', '>', 0)
     .orderBy('finding.id')
     .execute()
-  return rows.map((row) => ({...withAgency(row), owed: calculateFindingBalance(row).outstanding})).filter(({owed}) => owed)
+  return rows
+    .map((row) => ({...withAgency(row), owed: calculateFindingBalance(row).outstanding}))
+    .filter(({owed}) => owed)
 }
 
 /** What the governor has ordered an agency to do after an engagement, numbered as in the letter. */
@@ -148,7 +154,9 @@ export async function listOrdersToAgency(db: Reader, notice: Pick<NoticeRow, 'id
   const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
   if (!report) return []
   const {governorWords} = report
-  return (await ordersWithFindings(db, await listReportOrders(db, report.id), await listEngagementFindings(db, notice.id), t))
+  return (
+    await ordersWithFindings(db, await listReportOrders(db, report.id), await listEngagementFindings(db, notice.id), t)
+  )
     .filter(({agencyId}) => agencyId === notice.agencyId)
     .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
 }
@@ -168,9 +176,9 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
       sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
       sum(prepared).as('toConfirm'),
       sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
-      sum(sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notCompletedSql)}`).as(
-        'overdue',
-      ),
+      sum(
+        sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notCompletedSql)}`,
+      ).as('overdue'),
     ])
     .where(rows)
     .where('finding.state', 'in', openFindingStates)
@@ -180,7 +188,12 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
  * Counts the agency's findings that need a response, need confirmation or are overdue. `confirms` is true if the user
  * heads the agency.
  */
-export async function countAgencyPendingFindings(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
+export async function countAgencyPendingFindings(
+  db: Reader,
+  ability: Ability,
+  today: Day,
+  confirms: boolean,
+): Promise<AgencyCounts> {
   const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
   return {
     toAnswer: Number(counts?.toAnswer),

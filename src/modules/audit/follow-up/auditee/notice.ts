@@ -75,7 +75,10 @@ export function agencyFindingState(
 }
 
 /** Whether the agency still has to write or confirm a response to the finding. */
-export const needsAgencyResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
+export const needsAgencyResponse = ({
+  state,
+  waitingId,
+}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
   state === 'issued' || (waitingId !== null && isFindingInFollowUp({state}))
 
 export const agencyFindingTones = {
@@ -94,5 +97,7 @@ export const agencyFindingTones = {
  * Returns the progress percentage as the agency sees it. A reported completion shows as 100 here, although the auditors
  * see it only after the agency's head confirms it.
  */
-export const agencyProgressPercent = ({percent, doneAwaitsHeadOn}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) =>
-  doneAwaitsHeadOn === null ? percent : 100
+export const agencyProgressPercent = ({
+  percent,
+  doneAwaitsHeadOn,
+}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) => (doneAwaitsHeadOn === null ? percent : 100)

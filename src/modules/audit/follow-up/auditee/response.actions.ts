@@ -3,11 +3,17 @@ import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {type AttachResult, attachUploads, filesOfRecord, removeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {responseFilesSubject, findingVersionNumber} from '../finding/answer/answer.ts'
+import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
 import {findings} from '../finding/finding.store.ts'
 import {saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
-import {findingResponses, type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, listFindingResponses} from '../finding/follow-up/follow-up.store.ts'
-import {progressFilesSubject, isFindingInFollowUp, isCorrectiveActionUnderWay} from '../finding/follow-up/follow-up.ts'
+import {
+  type FollowUpFindingRow,
+  findingResponses,
+  findPermittedFinding,
+  listFindingFollowUps,
+  listFindingResponses,
+} from '../finding/follow-up/follow-up.store.ts'
+import {isCorrectiveActionUnderWay, isFindingInFollowUp, progressFilesSubject} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 import type {ResponseInput} from './response.fields.ts'
 import {findCurrentResponses} from './response.ts'
@@ -63,9 +69,15 @@ export async function saveFindingResponse(
   }
   const {unitId} = finding
   if (waiting) await findingResponses.change(tx, waiting, payload, 'response-changed', {unitId})
-  const answerId = waiting?.id ?? (await findingResponses.add(tx, {...payload, findingId: id}, 'response-prepared', {unitId}))
+  const answerId =
+    waiting?.id ?? (await findingResponses.add(tx, {...payload, findingId: id}, 'response-prepared', {unitId}))
   const earlier = all.map((row) => row.id)
-  const attached = await attachUploads(tx, uploads, {subject: responseFilesSubject, subjectId: answerId, unitId, earlier})
+  const attached = await attachUploads(tx, uploads, {
+    subject: responseFilesSubject,
+    subjectId: answerId,
+    unitId,
+    earlier,
+  })
   if (confirm) await markResponseConfirmed(tx, finding, await findingResponses.locked(tx, answerId, null))
   return attached
 }
@@ -78,7 +90,8 @@ export async function removeResponseFile(tx: Tx, id: string, fileId: string): Pr
   const {finding} = await lockAgencyFinding(tx, id, 'answer')
   const {waiting} = findCurrentResponses(await listFindingResponses(tx.db, id))
   if (!waiting) throw conflict('answer.problem.confirmed')
-  if (!(await filesOfRecord(tx.db, responseFilesSubject, waiting.id)).some((file) => file.id === fileId)) throw notFound()
+  if (!(await filesOfRecord(tx.db, responseFilesSubject, waiting.id)).some((file) => file.id === fileId))
+    throw notFound()
   await removeFile(tx, fileId)
   await findingResponses.change(tx, waiting, {}, 'response-changed', {unitId: finding.unitId})
 }
@@ -127,7 +140,6 @@ export async function returnResponse(
   const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: text}
   await findingResponses.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})
 }
-
 
 /**
  * Locks a finding whose reported completion awaits the agency head's confirmation.

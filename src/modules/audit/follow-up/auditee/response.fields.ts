@@ -39,9 +39,17 @@ export const responseFields = {
   /** The version of the finding that the user saw when responding. */
   edition: field.hidden(z.coerce.number().int().min(1).optional().catch(undefined)),
 }
-export type ResponseInput = Omit<VersionedInput<typeof responseFields>, 'files' | 'edition'> & {edition?: number | undefined}
+export type ResponseInput = Omit<VersionedInput<typeof responseFields>, 'files' | 'edition'> & {
+  edition?: number | undefined
+}
 
-export function validateFindingResponse({stance, reasons, action, owner, actionDueOn}: Partial<ResponseInput>): Problem[] {
+export function validateFindingResponse({
+  stance,
+  reasons,
+  action,
+  owner,
+  actionDueOn,
+}: Partial<ResponseInput>): Problem[] {
   if (stance === undefined) return []
   const acts = stance !== 'disagree'
   return [

@@ -43,7 +43,10 @@ export const listFindingDebts = (rows: readonly DebtSourceRow[]): FindingDebt[] 
 export const formatTotalDebt = (rows: readonly FindingDebt[]): string =>
   formatBaht(rows.reduce((sum, {amount}) => sum + amount, 0))
 
-export const describeDebtStatus = ({closedOn, reason}: Pick<FindingDebt, 'closedOn' | 'reason'>, t: Translate): string =>
+export const describeDebtStatus = (
+  {closedOn, reason}: Pick<FindingDebt, 'closedOn' | 'reason'>,
+  t: Translate,
+): string =>
   closedOn === null
     ? t('followUp.unreturned.open')
     : t('followUp.unreturned.closed', {day: closedOn, reason: reason ?? t('followUp.unreturned.noReason')})

@@ -8,7 +8,11 @@ import {followUps} from './follow-up/follow-up.store.ts'
  * when a finding is closed with a debt. The reason is generated instead of taken from the user, because the agency
  * reads it and must not learn of a tort case.
  */
-export async function withDebtIncreaseAlert<Result>(tx: Tx, id: string, change: () => Promise<Result>): Promise<Result> {
+export async function withDebtIncreaseAlert<Result>(
+  tx: Tx,
+  id: string,
+  change: () => Promise<Result>,
+): Promise<Result> {
   const before = await findingById(tx.db, id)
   const result = await change()
   const after = before?.state === 'closed' && (await findingById(tx.db, id))

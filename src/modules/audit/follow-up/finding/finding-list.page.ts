@@ -4,10 +4,10 @@ import {type PageReader, pageHead} from '#web'
 import {engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {engagementTabs} from '../../fieldwork/engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
-import {awaitsAuditorReply, findingVersionNumber, type FindingResponseSummary} from './answer/answer.ts'
+import {awaitsAuditorReply, type FindingResponseSummary, findingVersionNumber} from './answer/answer.ts'
 import {findingProgressBadge} from './board/board.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, engagementFindingsPath, missingFindingParts, acceptsDraftFindings} from './finding.ts'
+import {acceptsDraftFindings, engagementFindingsPath, findingPath, missingFindingParts} from './finding.ts'
 import {severityBadge} from './severity.ts'
 
 type RowLookups = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
@@ -39,7 +39,9 @@ export const buildEngagementFindingRows = (
 /** Summarises an issued finding's status: its version, the agency's stance, and any pending reply or amendment. */
 const responseStatusText = (row: FindingTable & FindingResponseSummary, t: Translate): string | null =>
   [
-    findingVersionNumber(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: findingVersionNumber(row)}),
+    findingVersionNumber(row) > 1 &&
+      row.state !== 'withdrawn' &&
+      t('edition.number', {edition: findingVersionNumber(row)}),
     row.stance && row.state !== 'issued' && t('answer.stance', {stance: row.stance}),
     awaitsAuditorReply(row) && t('answer.awaitsReply'),
     row.proposed && t('edition.mark'),
@@ -52,7 +54,11 @@ const missingText = (row: FindingTable, t: Translate): string | null =>
     .map((part) => t(`finding.field.${part}`))
     .join(', ') || null
 
-type FindingListData = {engagement: EngagementTable; rows: (FindingRow & FindingResponseSummary)[]; severities: readonly string[]}
+type FindingListData = {
+  engagement: EngagementTable
+  rows: (FindingRow & FindingResponseSummary)[]
+  severities: readonly string[]
+}
 
 /** Builds the list page of an engagement's findings (`/audit/engagements/:id/findings`). */
 export function engagementFindingsPage({engagement, rows, severities}: FindingListData, reader: PageReader) {

@@ -2,8 +2,8 @@
 
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
-import {optionalTickedValues, optionalText, problemAt, requiredText} from '#web/fields'
-import {buildFieldsByName, findingTextParts, findingMoneyParts} from './finding.ts'
+import {optionalText, optionalTickedValues, problemAt, requiredText} from '#web/fields'
+import {buildFieldsByName, findingMoneyParts, findingTextParts} from './finding.ts'
 
 export const findingTitleField = field.text(240, {label: 'finding.field.title'})
 

@@ -1,5 +1,5 @@
 import {can, type Translate} from '#core'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {formatDay} from '#thai'
 import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {engagementPath, engagementsPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
@@ -8,7 +8,13 @@ import {formatFindingAmounts} from './balance.ts'
 import {findingProgressBadge} from './board/board.page.ts'
 import {buildFindingEditionList} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, engagementFindingsPath, findingTextParts, missingFindingParts, acceptsDraftFindings} from './finding.ts'
+import {
+  acceptsDraftFindings,
+  engagementFindingsPath,
+  findingPath,
+  findingTextParts,
+  missingFindingParts,
+} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 import {followUpView} from './follow-up/follow-up.page.ts'
 import {isFindingInFollowUp} from './follow-up/follow-up.ts'
@@ -69,7 +75,9 @@ export function findingPage(read: FindingPageData, reader: PageReader) {
     urgent: urgent && urgentReportNotice(urgent, row, lang, t),
     parts: findingTextParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
     facts: buildFactRows(read, day, t),
-    money: formatFindingAmounts(row, t).map(({label, amount, note}) => fact(label, `${amount} ${t('form.moneyUnit')}`, {note})),
+    money: formatFindingAmounts(row, t).map(({label, amount, note}) =>
+      fact(label, `${amount} ${t('form.moneyUnit')}`, {note}),
+    ),
     papers: read.papers.map(({id, reference, title}) => ({
       href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
       reference,

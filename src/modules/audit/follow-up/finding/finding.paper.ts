@@ -1,9 +1,23 @@
 import {translator} from '#core'
-import {documentCell, type DocumentBlock, type DocumentBody, numericCell, headingBlock, labelledBlocks} from '#services/approvals'
+import {
+  type DocumentBlock,
+  type DocumentBody,
+  documentCell,
+  headingBlock,
+  labelledBlocks,
+  numericCell,
+} from '#services/approvals'
 import {formatBaht, formatDay, typedBlocks} from '#thai'
-import {formatFindingAmounts, type TortTotals, formatTortTotals, type FindingDebt, formatTotalDebt, describeDebtStatus} from './balance.ts'
+import {
+  describeDebtStatus,
+  type FindingDebt,
+  formatFindingAmounts,
+  formatTortTotals,
+  formatTotalDebt,
+  type TortTotals,
+} from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingTextParts, displayedFindingParts} from './finding.ts'
+import {displayedFindingParts, findingTextParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 
 const t = translator('th')

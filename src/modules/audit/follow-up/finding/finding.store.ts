@@ -42,7 +42,11 @@ const withNames = (db: Reader) =>
     .select('engagement.title as engagementTitle')
 
 /** Loads a draft or issued finding in full, if the user may inspect it, as the audit unit and the governor may. */
-export async function findInspectableFinding(db: Reader, ability: Ability, id: string): Promise<FindingRow | undefined> {
+export async function findInspectableFinding(
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<FindingRow | undefined> {
   const row = await withNames(db)
     .where('finding.id', '=', id)
     .where(visible(ability, 'inspect', 'Finding', 'finding'))

@@ -7,7 +7,8 @@ import type {Day} from '#thai'
 export const loadSeverityLevels = (db: Reader, day: Day): Promise<string[]> => readSetting(db, 'audit.severities', day)
 
 /** Whether a severity is the highest level (the first in the list), which must be reported to the governor at once. */
-export const isHighestSeverity = (severity: string, severities: readonly string[]): boolean => severity === severities[0]
+export const isHighestSeverity = (severity: string, severities: readonly string[]): boolean =>
+  severity === severities[0]
 
 /**
  * Returns the badge tone for a severity. The two highest levels are highlighted, and a level that is no longer in the

@@ -8,16 +8,16 @@ import {
   fact,
   field,
   formGroup,
+  getPageReader,
   type Input,
   loadEntry,
   pageHead,
   type Routes,
-  getPageReader,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
-import {crumbsToEngagement, loadRequestedEngagement} from '../../fieldwork/programme/programme-reading.ts'
+import {crumbsToEngagement, loadRequestedEngagement} from '../../fieldwork/programme/programme-loaders.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
 import {listEngagementReferrals} from './referral.store.ts'
 import {referralKinds, referralsPath} from './referral.ts'
@@ -32,7 +32,10 @@ const fields = {
   letter: field.text(100, {optional: true}),
 }
 
-function validateReferralDates({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>, today: Day): Problem[] {
+function validateReferralDates(
+  {kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>,
+  today: Day,
+): Problem[] {
   const notedOn = kind && kind !== 'expert' && arisesOn
   const problems = []
   if (notedOn && notedOn > today) problems.push(problemAt('arisesOn', 'audit.problem.notYet'))

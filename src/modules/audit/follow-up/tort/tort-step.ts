@@ -28,7 +28,11 @@ export const tortFieldsByStepKind: Record<TortStepKind, Partial<Record<TortStepF
 /** The active (not withdrawn) steps before and after the step being validated. */
 type SurroundingSteps = {before: readonly TortStepSummary[]; later: readonly TortStepSummary[]; today: Day}
 
-export function surroundingTortSteps(taken: readonly TortStepSummary[], step: TortStepSummary, today: Day): SurroundingSteps {
+export function surroundingTortSteps(
+  taken: readonly TortStepSummary[],
+  step: TortStepSummary,
+  today: Day,
+): SurroundingSteps {
   const at = taken.indexOf(step)
   return {before: taken.slice(0, at), later: taken.slice(at + 1), today}
 }

@@ -9,7 +9,12 @@ import {calculateTortAmounts} from './tort.ts'
  * Sums the outstanding amounts of the tort cases open on a date, and how much of them the findings' balances already
  * include. Only totals are returned, because more people may read a report than a case.
  */
-export async function loadTortTotals(db: Reader, unitId: string, day: Day, findings: (FindingRepayment & {id: string})[]) {
+export async function loadTortTotals(
+  db: Reader,
+  unitId: string,
+  day: Day,
+  findings: (FindingRepayment & {id: string})[],
+) {
   const rows = await selectTortFindings(db)
     .select(['tortCase.id as caseId', 'damage', 'issuedOn', 'state'])
     .where('finding.unitId', '=', unitId)

@@ -5,13 +5,13 @@ import {type AttachResult, attachUploads} from '#services/files'
 import {fullName} from '#thai'
 import type {Upload} from '#web'
 import {visibleAuditor} from '../../planning/auditor/auditor.store.ts'
-import {listBarringImpairments, assertNotBarredFromFinding} from '../finding/bars.ts'
+import {assertNotBarredFromFinding, listBarringImpairments} from '../finding/barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../finding/debt.actions.ts'
 import {findings} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {TortStepKind, TortCaseTable, TortStepTable} from './tables.ts'
-import {findTortCaseByFinding, tortCases, tortStepFileSubject, tortSteps, listTortSteps} from './tort.store.ts'
-import {activeTortSteps, hasDamage, nextTortStage, listAllowedTortSteps} from './tort.ts'
+import type {TortCaseTable, TortStepKind, TortStepTable} from './tables.ts'
+import {findTortCaseByFinding, listTortSteps, tortCases, tortStepFileSubject, tortSteps} from './tort.store.ts'
+import {activeTortSteps, hasDamage, listAllowedTortSteps, nextTortStage} from './tort.ts'
 import {surroundingTortSteps, type TortStepInput, validateTortStep} from './tort-step.ts'
 
 type WithReason = {reason: string; version: number}
@@ -54,7 +54,12 @@ async function openTortCase(tx: Tx, finding: FindingTable): Promise<TortCaseTabl
  */
 export async function ensureTortCase(tx: Tx, finding: FindingTable): Promise<void> {
   if (!hasDamage(finding) || (await findTortCaseByFinding(tx.db, tx.ability, finding.id))) return
-  await tortCases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
+  await tortCases.add(
+    tx,
+    null,
+    {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId},
+    'opened',
+  )
 }
 
 /** A step's uploads and the keys to encrypt them, because the files name people who may be liable. */
@@ -129,7 +134,9 @@ export async function withdrawTortStep(tx: Tx, findingId: string, {reason, versi
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
-  const payload = await withDebtIncreaseAlert(tx, findingId, () => tortSteps.update(tx, step, {withdrawnReason: reason}))
+  const payload = await withDebtIncreaseAlert(tx, findingId, () =>
+    tortSteps.update(tx, step, {withdrawnReason: reason}),
+  )
   await tortCases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
 }
 
@@ -153,7 +160,8 @@ export async function handOverTortCase(
     tx.today,
   )
   if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
-  const [bar] = auditorId === tx.actor.officialId ? [] : await listBarringImpairments(tx.db, finding, auditorId, tx.today)
+  const [bar] =
+    auditorId === tx.actor.officialId ? [] : await listBarringImpairments(tx.db, finding, auditorId, tx.today)
   if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})
   await tortCases.change(tx, row, {auditorId}, 'handed-over', {reason})
 }

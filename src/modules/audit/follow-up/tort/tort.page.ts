@@ -1,7 +1,7 @@
 // Page models for tort cases: the list, the page of one case, and the panel on a finding's page.
 import {type Action, can, type Translate, translator} from '#core'
 import type {FileView} from '#services/files'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
 import {fact, listPage, type PageReader, type PanelLoader, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
@@ -9,20 +9,20 @@ import {calculateFindingBalance} from '../finding/balance.ts'
 import {type FindingRow, findings} from '../finding/finding.store.ts'
 import {findingPath, findingsPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {TortStepKind, TortCaseTable, TortStepTable} from './tables.ts'
-import {type TortSummary, listTortSummaries} from './tort.store.ts'
+import type {TortCaseTable, TortStepKind, TortStepTable} from './tables.ts'
+import {listTortSummaries, type TortSummary} from './tort.store.ts'
 import {
   activeTortSteps,
+  calculateTortStatus,
   hasDamage,
-  type TortLimitName,
-  type TortTimeLimits,
-  tortLimitNames,
   listAllowedTortSteps,
+  type TortLimitName,
   type TortStage,
   type TortStatus,
-  tortStages,
-  calculateTortStatus,
+  type TortTimeLimits,
+  tortLimitNames,
   tortPath,
+  tortStages,
   tortsPath,
 } from './tort.ts'
 
@@ -66,7 +66,8 @@ export const tortListDate = (tort: TortSummary): Day | null => tort.closedOn ?? 
 /** Sorts open cases by earliest due date, and closed cases by latest closing date. */
 export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
   torts.toSorted(
-    (one, other) => (closed ? -1 : 1) * (tortListDate(one) ?? endOfTime).localeCompare(tortListDate(other) ?? endOfTime),
+    (one, other) =>
+      (closed ? -1 : 1) * (tortListDate(one) ?? endOfTime).localeCompare(tortListDate(other) ?? endOfTime),
   )
 
 /** The list of open or of closed cases. */
@@ -253,7 +254,9 @@ export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: P
         {note: t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from})},
       ),
     ),
-    limits: tortLimitNames.map((name) => fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t))),
+    limits: tortLimitNames.map((name) =>
+      fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t)),
+    ),
     ...historyModel(extras.history),
   }
 }
@@ -274,7 +277,8 @@ function buildNextStepNotice({next, due}: TortStatus, limits: TortTimeLimits, {t
 /** Lists a case's stages for the progress indicator (the partial `way`), omitting stages that the case skipped. */
 function buildStageProgress(taken: readonly TortStepTable[], next: TortStage | null, {lang, t}: PageReader) {
   const all = Object.keys(tortStages) as TortStage[]
-  const stepOf = (stage: TortStage) => taken.findLast(({kind}) => (tortStages[stage] as readonly TortStepKind[]).includes(kind))
+  const stepOf = (stage: TortStage) =>
+    taken.findLast(({kind}) => (tortStages[stage] as readonly TortStepKind[]).includes(kind))
   const reached = next === null ? all.length : all.indexOf(next)
   return all
     .filter((stage, at) => at >= reached || stepOf(stage))

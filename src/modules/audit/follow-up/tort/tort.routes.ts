@@ -1,25 +1,46 @@
 import {can, canSome, type Deps, recordReadAccess} from '#core'
-import {conflict, forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {auditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {listBarringImpairments, assertNotBarredFromFinding} from '../finding/bars.ts'
+import {assertNotBarredFromFinding, listBarringImpairments} from '../finding/barring-impairments.ts'
 import {loadRequestedFinding} from '../finding/finding.routes.ts'
 import type {TortStepKind} from './tables.ts'
 import {correctTortStep, handOverTortCase, recordTortStep, withdrawTortStep} from './tort.actions.ts'
-import {sortTortsByDay, type LoadedTortCase, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {type LoadedTortCase, sortTortsByDay, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
 import {tortListSource} from './tort.source.ts'
-import {findTortCaseByFinding, tortCases, loadTortTimeLimits, tortStepFileSubject, listTortSteps, listTortSummaries} from './tort.store.ts'
-import {activeTortSteps, hasDamage, calculateTortAmounts, nextTortStage, listAllowedTortSteps, tortStepKinds, tortPath, tortsPath} from './tort.ts'
-import {surroundingTortSteps, tortFieldsByStepKind, tortOutcomes, type TortStepField, validateTortStep} from './tort-step.ts'
-
+import {
+  findTortCaseByFinding,
+  listTortSteps,
+  listTortSummaries,
+  loadTortTimeLimits,
+  tortCases,
+  tortStepFileSubject,
+} from './tort.store.ts'
+import {
+  activeTortSteps,
+  calculateTortAmounts,
+  hasDamage,
+  listAllowedTortSteps,
+  nextTortStage,
+  tortPath,
+  tortStepKinds,
+  tortsPath,
+} from './tort.ts'
+import {
+  surroundingTortSteps,
+  type TortStepField,
+  tortFieldsByStepKind,
+  tortOutcomes,
+  validateTortStep,
+} from './tort-step.ts'
 
 /**
  * Builds the form fields for one type of tort step. A field that the type does not use is null, and so is its submitted
@@ -72,7 +93,6 @@ function allFields(kind: TortStepKind) {
 /** Every field that a step can have. */
 const stepFields = allFields('reported')
 
-
 const tortRoute = tortPath(':id')
 
 const files = field.files({label: 'tort.form.files', accept: buildAcceptAttribute()})
@@ -92,7 +112,8 @@ function requireInCharge(ctx: Ctx, tort: LoadedTortCase, action: 'edit' | 'settl
 }
 
 function requireAllowedStep(ctx: Ctx, tort: LoadedTortCase, kind: TortStepKind): void {
-  if (!listAllowedTortSteps(tort.finding, activeTortSteps(tort.steps)).includes(kind)) throw conflict('tort.problem.notNow')
+  if (!listAllowedTortSteps(tort.finding, activeTortSteps(tort.steps)).includes(kind))
+    throw conflict('tort.problem.notNow')
   if (endsEarly(tort, kind) && !can(ctx.state.caller.ability, 'settle', 'TortCase', tort.of))
     throw forbidden('tort.problem.endsEarly')
 }
@@ -138,7 +159,10 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       const lead = early ? 'early' : kind === 'payment' ? 'payment' : 'step'
       return {
         title: t(`tort.record.${early ? 'early' : kind}`),
-        lead: t(`tort.form.lead.${lead}`, {title: finding.title, outstanding: calculateTortAmounts(finding, taken).outstanding}),
+        lead: t(`tort.form.lead.${lead}`, {
+          title: finding.title,
+          outstanding: calculateTortAmounts(finding, taken).outstanding,
+        }),
         verb: t('tort.form.submit'),
       }
     },
@@ -157,7 +181,9 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const tort = await editable(ctx)
       // A stale form also finds a step that was withdrawn meanwhile, so that the user's input is not lost.
-      const step = (isStale(tort, ctx) ? tort.steps : activeTortSteps(tort.steps)).find(({id}) => id === ctx.params.step)
+      const step = (isStale(tort, ctx) ? tort.steps : activeTortSteps(tort.steps)).find(
+        ({id}) => id === ctx.params.step,
+      )
       if (!step) throw notFound()
       return {...tort, step}
     },
@@ -173,7 +199,11 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     check: (input, tort, ctx) =>
       isStale(tort, ctx)
         ? []
-        : validateTortStep(tort.step.kind, input, surroundingTortSteps(activeTortSteps(tort.steps), tort.step, deps.clock.today())),
+        : validateTortStep(
+            tort.step.kind,
+            input,
+            surroundingTortSteps(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
+          ),
     run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
       correctTortStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
     flash: 'tort.said.corrected',
@@ -243,7 +273,6 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   }
   show(ctx, deps, 'audit/tort/show', tortPage(read, extras, reader))
 }
-
 
 async function readTort(ctx: Ctx, deps: Deps): Promise<LoadedTortCase> {
   const {ability, actor} = ctx.state.caller

@@ -1,7 +1,7 @@
 // The columns by which the list of tort cases can be sorted and counted.
 import type {ListColumn, ListSource} from '#services/lists'
 import type {PageReader} from '#web'
-import {tortListDate, type TortList, tortBadge} from './tort.page.ts'
+import {type TortList, tortBadge, tortListDate} from './tort.page.ts'
 import type {TortSummary} from './tort.store.ts'
 
 export function tortListSource({torts, closed, agencies}: TortList, {today, t}: PageReader): ListSource<TortSummary> {

@@ -15,7 +15,7 @@ import type {Day} from '#thai'
 import {openFindingStates} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
-import {type TortTimeLimits, tortLimitNames, type TortStatus, calculateTortStatus, tortsPath} from './tort.ts'
+import {calculateTortStatus, type TortStatus, type TortTimeLimits, tortLimitNames, tortsPath} from './tort.ts'
 
 declare module '#core' {
   interface ActorLinkLists {
@@ -104,7 +104,11 @@ export const tortRecords: Record<string, RecordKind> = {
   },
 }
 
-export const findTortCaseByFinding = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
+export const findTortCaseByFinding = (
+  db: Reader,
+  ability: Ability,
+  findingId: string,
+): Promise<TortCaseTable | undefined> =>
   tortCases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
 
 /** Lists the steps of a tort case in recording order, including withdrawn steps. */
@@ -187,7 +191,9 @@ export const selectTortFindings = (db: Reader) =>
 export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
   const count = sql<number>`count(*)`.as('count')
   const open = await selectCases(db, buildCaseFilter(ability, 'open')).select(count).executeTakeFirstOrThrow()
-  const waiting = await selectFindingsWithoutCase(db, buildPendingCaseFilter(ability, 'open')).select(count).executeTakeFirstOrThrow()
+  const waiting = await selectFindingsWithoutCase(db, buildPendingCaseFilter(ability, 'open'))
+    .select(count)
+    .executeTakeFirstOrThrow()
   return Number(open.count) + Number(waiting.count)
 }
 
@@ -220,13 +226,20 @@ const stepRows = cachedQuery((db: Reader, which: CaseFilter) =>
     .orderBy('tortStep.id'),
 )
 
-const waitingRows = cachedQuery((db: Reader, which: PendingCaseFilter) => selectFindingsWithoutCase(db, which).select(findingColumns))
+const waitingRows = cachedQuery((db: Reader, which: PendingCaseFilter) =>
+  selectFindingsWithoutCase(db, which).select(findingColumns),
+)
 
 /**
  * Lists the statuses of the tort cases that the user may read, without confidential details. The queries run
  * concurrently.
  */
-export async function listTortSummaries(db: Reader, ability: Ability, which: TortSelection, today: Day): Promise<TortSummary[]> {
+export async function listTortSummaries(
+  db: Reader,
+  ability: Ability,
+  which: TortSelection,
+  today: Day,
+): Promise<TortSummary[]> {
   if (which.length === 0) return []
   const begun = buildCaseFilter(ability, which)
   const [limits, rows, taken, waiting] = await Promise.all([

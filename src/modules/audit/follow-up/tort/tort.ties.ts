@@ -1,8 +1,8 @@
 // Supplies the data with which permissions hide an agency's tort cases from auditors who are not independent of that
 // agency.
-import {cachedQuery, hasRole, type Listener, type Reader, type RecordedEvent, type LoadActorLinks} from '#core'
-import {selectRoleHolders, invalidateAbility} from '#services/accounts'
-import {listBarringImpairmentsPerFinding} from '../finding/bars.ts'
+import {cachedQuery, hasRole, type Listener, type LoadActorLinks, type Reader, type RecordedEvent} from '#core'
+import {invalidateAbility, selectRoleHolders} from '#services/accounts'
+import {listBarringImpairmentsPerFinding} from '../finding/barring-impairments.ts'
 import {barredTortsKey, selectTortFindings, tortsToHandOverKey} from './tort.store.ts'
 
 const listAllTortFindings = cachedQuery(selectTortFindings)
@@ -19,7 +19,12 @@ export const loadTortAccessLists: LoadActorLinks = async (db, actor, day) => {
     const officialId = isHead ? (isOthers ? finding.auditorId : null) : actor.officialId
     return officialId === null ? [] : [{...finding, officialId}]
   })
-  const bars = await listBarringImpairmentsPerFinding(db, cases, [...new Set(cases.map(({officialId}) => officialId))], day)
+  const bars = await listBarringImpairmentsPerFinding(
+    db,
+    cases,
+    [...new Set(cases.map(({officialId}) => officialId))],
+    day,
+  )
   const ids = cases.filter((each, at) => bars[at]?.some((bar) => bar.officialId === each.officialId)).map(({id}) => id)
   return isHead ? {[tortsToHandOverKey]: ids} : {[barredTortsKey]: ids}
 }
@@ -45,7 +50,11 @@ function mayChangeTortAccess({subject, type}: RecordedEvent): boolean {
   return !/\.(viewed|exported|printed|downloaded)$/.test(type)
 }
 
-async function affectsTortAccess(db: Reader, changes: RecordedEvent[], auditors: {officialId: string | null}[]): Promise<boolean> {
+async function affectsTortAccess(
+  db: Reader,
+  changes: RecordedEvent[],
+  auditors: {officialId: string | null}[],
+): Promise<boolean> {
   if (changes.some(({subject}) => !['Official', 'Engagement', 'Finding'].includes(subject))) return true
   if (changes.some(({subjectId}) => auditors.some(({officialId}) => officialId === subjectId))) return true
   const ids = changes.flatMap(({subject, subjectId}) => (subject !== 'Official' && subjectId) || [])

@@ -74,7 +74,8 @@ export const hasDamage = ({damage, state}: Pick<FindingTable, 'damage' | 'state'
 export const activeTortSteps = <S extends Pick<TortStepTable, 'withdrawnReason'>>(steps: readonly S[]): S[] =>
   steps.filter(({withdrawnReason}) => withdrawnReason === null)
 
-const findLastStep = (steps: readonly TortStepSummary[], ...kinds: TortStepKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
+const findLastStep = (steps: readonly TortStepSummary[], ...kinds: TortStepKind[]) =>
+  steps.findLast(({kind}) => kinds.includes(kind))
 
 const findLastDecision = (steps: readonly TortStepSummary[]) => findLastStep(steps, ...tortStages.order)
 
@@ -103,7 +104,10 @@ function findCurrentStep(steps: readonly TortStepSummary[]): TortStepSummary | u
 }
 
 /** Returns the next stage of a tort case, or null if the case is closed. */
-export function nextTortStage(finding: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]): TortStage | null {
+export function nextTortStage(
+  finding: Pick<FindingDamage, 'damage'>,
+  steps: readonly TortStepSummary[],
+): TortStage | null {
   const reached = findCurrentStep(steps)
   if (!reached || reached.kind === 'payment') return 'report'
   const next = stageAfterStep[reached.kind]
@@ -115,7 +119,10 @@ export function nextTortStage(finding: Pick<FindingDamage, 'damage'>, steps: rea
  * are a payment, a late ministry opinion, an order that precedes that opinion or replaces an earlier order, and an
  * early closing.
  */
-export function listAllowedTortSteps(finding: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]): TortStepKind[] {
+export function listAllowedTortSteps(
+  finding: Pick<FindingDamage, 'damage'>,
+  steps: readonly TortStepSummary[],
+): TortStepKind[] {
   const next = nextTortStage(finding, steps)
   if (next === null) return []
   const sent = findLastStep(steps, 'sent') !== undefined
@@ -153,7 +160,12 @@ function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTi
  */
 export type TortDueDate = {on: Day; by: TortLimitName | null}
 
-function calculateStageDueDate(finding: FindingDamage, steps: readonly TortStepSummary[], next: TortStage | null, limits: TortTimeLimits): TortDueDate | null {
+function calculateStageDueDate(
+  finding: FindingDamage,
+  steps: readonly TortStepSummary[],
+  next: TortStage | null,
+  limits: TortTimeLimits,
+): TortDueDate | null {
   if (next === null || next === 'closing') return null
   const reached = findCurrentStep(steps)
   const since = reached ? steps.slice(steps.indexOf(reached)) : []

@@ -1,4 +1,4 @@
-import {occurrenceFacts, type Subject, type RuleTerm} from '#core/rules'
+import {occurrenceFacts, type RuleTerm, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {incompatibleDuties} from './auditor.ts'
 

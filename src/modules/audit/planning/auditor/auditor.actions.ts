@@ -3,17 +3,22 @@ import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
-import type {EthicsAcknowledgementInput, IndependenceConfirmationInput, AuditorDutyInput, AuditorTrainingInput} from './auditor.fields.ts'
+import type {
+  AuditorDutyInput,
+  AuditorTrainingInput,
+  EthicsAcknowledgementInput,
+  IndependenceConfirmationInput,
+} from './auditor.fields.ts'
 import {
   type AuditorRow,
-  ethicsAcknowledgements,
-  auditUnits,
-  independenceConfirmations,
   auditorDuties,
   auditorTrainings,
+  auditUnits,
+  ethicsAcknowledgements,
+  independenceConfirmations,
   visibleAuditor,
 } from './auditor.store.ts'
-import {ethicsRule, minutesToHours, independenceRule, hoursToMinutes} from './auditor.ts'
+import {ethicsRule, hoursToMinutes, independenceRule, minutesToHours} from './auditor.ts'
 
 /**
  * Loads an auditor and checks the permission for `action`.
@@ -94,11 +99,18 @@ export const trainingCorrection = auditorTrainings.correction({
 })
 
 /** Records an auditor's acknowledgement of the code of ethics. Nobody can do this on the auditor's behalf. */
-export async function acknowledgeEthics(tx: Tx, deps: Deps, id: string, input: EthicsAcknowledgementInput): Promise<void> {
+export async function acknowledgeEthics(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: EthicsAcknowledgementInput,
+): Promise<void> {
   const {unitId} = await requireAuditor(tx, id, 'acknowledge')
   const act = {dateField: 'acknowledgedOn', day: input.acknowledgedOn ?? tx.today, fiscalYear: input.fiscalYear}
   const fiscalYear = await resolveCountedYear(tx, deps, {rule: ethicsRule, ownerId: id}, act)
-  await ethicsAcknowledgements.add(tx, {officialId: id, acknowledgedOn: act.day, fiscalYear}, 'ethics-acknowledged', {unitId})
+  await ethicsAcknowledgements.add(tx, {officialId: id, acknowledgedOn: act.day, fiscalYear}, 'ethics-acknowledged', {
+    unitId,
+  })
 }
 
 export const ethicsAcknowledgementCorrection = ethicsAcknowledgements.correction({
@@ -108,7 +120,10 @@ export const ethicsAcknowledgementCorrection = ethicsAcknowledgements.correction
     const {acknowledgedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? row.fiscalYear
     validateYearlyAct(tx, {dateField: 'acknowledgedOn', day: acknowledgedOn, fiscalYear})
-    return ethicsAcknowledgements.change(tx, row, {acknowledgedOn, fiscalYear}, 'acknowledgement-corrected', {unitId, reason})
+    return ethicsAcknowledgements.change(tx, row, {acknowledgedOn, fiscalYear}, 'acknowledgement-corrected', {
+      unitId,
+      reason,
+    })
   },
 })
 
@@ -131,7 +146,12 @@ async function requireConfirmableUnit(tx: Tx, unitId: string) {
 }
 
 /** Records the head's yearly confirmation that the unit is independent, with any limitations. */
-export async function confirmIndependence(tx: Tx, deps: Deps, unitId: string, input: IndependenceConfirmationInput): Promise<void> {
+export async function confirmIndependence(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  input: IndependenceConfirmationInput,
+): Promise<void> {
   await requireConfirmableUnit(tx, unitId)
   const act = {dateField: 'confirmedOn', day: input.confirmedOn ?? tx.today, fiscalYear: input.fiscalYear}
   const fiscalYear = await resolveCountedYear(tx, deps, {rule: independenceRule, ownerId: unitId}, act)
@@ -149,7 +169,10 @@ export const independenceConfirmationCorrection = independenceConfirmations.corr
     const {confirmedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? row.fiscalYear
     validateYearlyAct(tx, {dateField: 'confirmedOn', day: confirmedOn, fiscalYear})
-    return independenceConfirmations.change(tx, row, {confirmedOn, fiscalYear}, 'confirmation-corrected', {unitId, reason})
+    return independenceConfirmations.change(tx, row, {confirmedOn, fiscalYear}, 'confirmation-corrected', {
+      unitId,
+      reason,
+    })
   },
 })
 

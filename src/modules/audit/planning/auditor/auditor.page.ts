@@ -1,14 +1,14 @@
 import {type Action, can, type Translate} from '#core'
 import {formatPositionName} from '#modules/personnel'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {auditTabs} from '../../audit-tabs.ts'
+import type {AuditorStatus} from '../../auditor-status.ts'
 import {kinPath} from '../../fieldwork/team/auditor-kin.ts'
-import type {AuditorStatus} from '../../standing.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../../tables.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
-import {auditorPath, auditorsPath, independenceConfirmationPath, minutesToHours, isDutyActiveOn} from './auditor.ts'
+import {auditorPath, auditorsPath, independenceConfirmationPath, isDutyActiveOn, minutesToHours} from './auditor.ts'
 
 type AuditUnitData = {
   unit: AuditUnit
@@ -17,10 +17,18 @@ type AuditUnitData = {
   panels: Panel[]
 }
 
-type AuditorsPageData = {rows: AuditorRow[]; standings: Map<string, AuditorStatus>; units: AuditUnitData[]; isUnlisted: boolean}
+type AuditorsPageData = {
+  rows: AuditorRow[]
+  standings: Map<string, AuditorStatus>
+  units: AuditUnitData[]
+  isUnlisted: boolean
+}
 
 /** Builds the page on the independence of the audit unit and its auditors. */
-export function auditorsPage({rows, standings, units, isUnlisted}: AuditorsPageData, {ability, lang, today, t}: PageReader) {
+export function auditorsPage(
+  {rows, standings, units, isUnlisted}: AuditorsPageData,
+  {ability, lang, today, t}: PageReader,
+) {
   const title = t('audit.auditors.title')
   return {
     title,
@@ -31,7 +39,12 @@ export function auditorsPage({rows, standings, units, isUnlisted}: AuditorsPageD
       facts: unitFacts(unit, confirmations, lang, t),
       confirm: can(ability, 'confirm', 'AuditUnit', unit) ? independenceConfirmationPath(unit.id) : null,
       confirmations: confirmations.map((row) =>
-        yearlyActRow(row, row.confirmedOn, independenceConfirmationPath(unit.id), can(ability, 'confirm', 'AuditUnit', unit)),
+        yearlyActRow(
+          row,
+          row.confirmedOn,
+          independenceConfirmationPath(unit.id),
+          can(ability, 'confirm', 'AuditUnit', unit),
+        ),
       ),
       panels,
     })),
@@ -95,7 +108,10 @@ type AuditorPageData = {
 }
 
 /** Builds the page of one auditor, with other duties, training and acknowledgements of the code of ethics. */
-export function auditorPage({row, standing, records, panels, history}: AuditorPageData, {ability, lang, today, t}: PageReader) {
+export function auditorPage(
+  {row, standing, records, panels, history}: AuditorPageData,
+  {ability, lang, today, t}: PageReader,
+) {
   const path = auditorPath(row.id)
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null

@@ -1,5 +1,5 @@
 import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
-import {forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -10,35 +10,41 @@ import {
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   idParam,
   loadEntry,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   withdrawalButton,
   withdrawalForm,
 } from '#web'
-import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
+import {buildAuditorStatuses} from '../../auditor-status.ts'
 import {listAuditUnitSigners} from '../../fieldwork/paper/signer.store.ts'
-import {buildAuditorStatuses} from '../../standing.ts'
 import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
   acknowledgeEthics,
+  auditorDutyWithdrawal,
+  confirmIndependence,
+  endAuditorDuty,
   ethicsAcknowledgementCorrection,
   ethicsAcknowledgementWithdrawal,
   independenceConfirmationCorrection,
   independenceConfirmationWithdrawal,
-  confirmIndependence,
-  auditorDutyWithdrawal,
-  endAuditorDuty,
   recordAuditorDuty,
   recordAuditorTraining,
   trainingCorrection,
   trainingWithdrawal,
 } from './auditor.actions.ts'
-import {ethicsAcknowledgementFields, validateDateRangeOrder, independenceConfirmationFields, auditorDutyFields, trainingFields} from './auditor.fields.ts'
+import {
+  auditorDutyFields,
+  ethicsAcknowledgementFields,
+  independenceConfirmationFields,
+  trainingFields,
+  validateDateRangeOrder,
+} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
 import {
   type AuditorRow,
@@ -49,7 +55,7 @@ import {
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath, independenceConfirmationPath, ethicsRule, independenceRule} from './auditor.ts'
+import {auditorPath, auditorsPath, ethicsRule, independenceConfirmationPath, independenceRule} from './auditor.ts'
 
 const auditorRoute = `${auditorsPath}/:id`
 
@@ -106,7 +112,12 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, duty}, {toDay}, {version}) => endAuditorDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
-  const loadDuty = loadEntry(deps, auditorFor('record'), async (db, id) => (await loadAuditorRecords(db, [id])).duties, 'duty')
+  const loadDuty = loadEntry(
+    deps,
+    auditorFor('record'),
+    async (db, id) => (await loadAuditorRecords(db, [id])).duties,
+    'duty',
+  )
   form('withdrawal', {
     path: `${auditorRoute}/duties/:duty/mistake`,
     load: loadDuty,

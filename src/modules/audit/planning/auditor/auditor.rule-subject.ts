@@ -1,12 +1,18 @@
-import type {RecordBatch, Deps} from '#core'
-import {readFilteredBatch, type RuleRecord, type RuleSubject} from '#core/rules'
+import type {Deps, RecordBatch} from '#core'
+import {type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
-import {loadRecordStartDates, loadRuleDeadlines, fiscalYearsBetween} from '#modules/compliance'
+import {fiscalYearsBetween, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import {isOutOfServiceOn, loadServiceTimelines} from '#modules/personnel'
 import {listDisabledModules} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
-import {buildAuditorStatuses} from '../../standing.ts'
-import {loadAuditorBatch, loadAuditorBatchAsOf, auditUnits, listCurrentAndFormerAuditors, loadAuditorRecords} from './auditor.store.ts'
+import {buildAuditorStatuses} from '../../auditor-status.ts'
+import {
+  auditUnits,
+  listCurrentAndFormerAuditors,
+  loadAuditorBatch,
+  loadAuditorBatchAsOf,
+  loadAuditorRecords,
+} from './auditor.store.ts'
 import {committeeDutyRule, ethicsRule, incompatibleDutyRule, trainingRule} from './auditor.ts'
 import {auditorSubject} from './auditor-facts.ts'
 import {ethicsOccurrences, trainingOccurrences} from './auditor-years.ts'

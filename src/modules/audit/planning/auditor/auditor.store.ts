@@ -1,9 +1,9 @@
 import {
   type Ability,
   awaitAll,
-  type RecordBatch,
   cachedQuery,
   type Reader,
+  type RecordBatch,
   readBatch,
   readInBatches,
   visible,
@@ -21,9 +21,17 @@ import type {
 const auditorEventOptions = {subject: 'Auditor', of: 'officialId', event: 'audit.auditor'} as const
 const recorded = ['recordedAt', 'recordedByName'] as const
 
-export const auditorDuties = withEvents('auditorDuty', {...auditorEventOptions, as: {kind: 'dutyKind'}, known: ['what']})
+export const auditorDuties = withEvents('auditorDuty', {
+  ...auditorEventOptions,
+  as: {kind: 'dutyKind'},
+  known: ['what'],
+})
 /** The auditors' training records. Their events log hours instead of the stored minutes. */
-export const auditorTrainings = withEvents('auditorTraining', {...auditorEventOptions, own: recorded, unlogged: ['minutes']})
+export const auditorTrainings = withEvents('auditorTraining', {
+  ...auditorEventOptions,
+  own: recorded,
+  unlogged: ['minutes'],
+})
 export const ethicsAcknowledgements = withEvents('auditorAcknowledgement', {
   ...auditorEventOptions,
   own: recorded,

@@ -1,13 +1,22 @@
 // Finds the forms that resolve compliance results about auditors and about the audit unit's independence.
 import {type Action, can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {withCountedYear} from '../../yearly-act.ts'
-import {listAuditorAcknowledgements, listIndependenceConfirmationDates, listAuditorDuties, listAuditorTrainings} from './auditor.store.ts'
-import {auditorPath, independenceConfirmationPath, ethicsRule, isDutyActiveOn, trainingRule} from './auditor.ts'
+import {
+  listAuditorAcknowledgements,
+  listAuditorDuties,
+  listAuditorTrainings,
+  listIndependenceConfirmationDates,
+} from './auditor.store.ts'
+import {auditorPath, ethicsRule, independenceConfirmationPath, isDutyActiveOn, trainingRule} from './auditor.ts'
 
-export async function auditorResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function auditorResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, caller, ruleId, unitId, occurrence, isPast} = context
   const today = deps.clock.today()
   const path = auditorPath(id)
@@ -33,7 +42,10 @@ export async function auditorResolvingForm(id: string, fact: string, context: Re
   return duty ? {href: `${path}/duties/${duty.id}/end`, isAllowed: may('record')} : null
 }
 
-export async function independenceResolvingForm(year: number, {deps, unitId, isPast}: ResolvingFormContext): Promise<ResolvingForm> {
+export async function independenceResolvingForm(
+  year: number,
+  {deps, unitId, isPast}: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const path = independenceConfirmationPath(unitId ?? '')
   const late = isPast && findActForYear(await listIndependenceConfirmationDates(deps.db, unitId ?? ''), year)
   return late ? `${path}/${late.id}/edit` : withCountedYear(path, year)

@@ -1,11 +1,17 @@
 import {can, type Deps, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {type ApprovalResult, type ApprovalRouting, submitForApproval} from '#services/approvals'
 import {changesAfterDecision} from '../../approval.ts'
 import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import type {CharterReview, AuditPublicationInput} from './audit-charter.fields.ts'
-import {charters, listUnitCharters, charterReviews, listCharterReviews, supersedeCharters} from './audit-charter.store.ts'
+import type {AuditPublicationInput, CharterReview} from './audit-charter.fields.ts'
+import {
+  charterReviews,
+  charters,
+  listCharterReviews,
+  listUnitCharters,
+  supersedeCharters,
+} from './audit-charter.store.ts'
 import {charterMatter, charterReviewRule} from './audit-charter.ts'
 
 /**
@@ -79,13 +85,21 @@ export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: Chart
 export const charterReviewCorrection = charterReviews.correction({
   parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
   version: 'none',
-  async apply(tx, review, input: ReasonOnlyInput & Pick<CharterReview, 'reviewedOn' | 'fiscalYear'>, {parent: charter}) {
+  async apply(
+    tx,
+    review,
+    input: ReasonOnlyInput & Pick<CharterReview, 'reviewedOn' | 'fiscalYear'>,
+    {parent: charter},
+  ) {
     const {reviewedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? review.fiscalYear
     validateYearlyAct(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
     if (charter.approvedOn && reviewedOn < charter.approvedOn)
       throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
-    await charterReviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {unitId: charter.unitId, reason})
+    await charterReviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {
+      unitId: charter.unitId,
+      reason,
+    })
     const [latest] = await listCharterReviews(tx.db, charter.id)
     await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
   },

@@ -1,7 +1,13 @@
 // The memorandum that submits the charter to the governor for approval.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, createNameFreezer, textBlock, planAmendmentStake} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  createNameFreezer,
+  planAmendmentStake,
+  textBlock,
+} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenCharter} from '../../from-paper/decision-withdrawal.actions.ts'
@@ -47,7 +53,11 @@ const shipped = `
   {ข้อความของกฎบัตร}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
 
-async function buildCharterRequest(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
+async function buildCharterRequest(
+  db: Reader,
+  id: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
   const {say, usedNames} = createNameFreezer(frozen)

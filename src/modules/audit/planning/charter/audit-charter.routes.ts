@@ -3,7 +3,7 @@ import {conflict, notFound} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
+import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -12,42 +12,42 @@ import {
   correctionReason,
   fact,
   formGroup,
+  getPageReader,
   listPage,
   loadById,
   loadEntry,
+  loadRecordPanels,
   type PageReader,
   type Panel,
   pageHead,
-  loadRecordPanels,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {draftMenu, approvalStateTones} from '../../approval.ts'
+import {approvalStateTones, draftMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {checkPublication, paperApprovalPageText, publishedApprovalFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {type ApprovalRef, listApprovalRefs, auditProposalForm, returnedDraftNotice} from '../../paper-refs.ts'
+import {type ApprovalRef, auditProposalForm, listApprovalRefs, returnedDraftNotice} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
+  charterReviewCorrection,
+  charterReviewWithdrawal,
   draftCharter,
   editCharter,
   proposeCharter,
   publishCharter,
   reviewCharter,
-  charterReviewCorrection,
-  charterReviewWithdrawal,
 } from './audit-charter.actions.ts'
-import {publicationFields, charterReviewFields, charterTextFields} from './audit-charter.fields.ts'
+import {charterReviewFields, charterTextFields, publicationFields} from './audit-charter.fields.ts'
 import {charterApproval, charterMemoTemplate} from './audit-charter.paper.ts'
 import {charterById, charters, listCharterReviews, visibleCharters} from './audit-charter.store.ts'
-import {charterMatter, charterPath, chartersPath, charterReviewRule} from './audit-charter.ts'
+import {charterMatter, charterPath, charterReviewRule, chartersPath} from './audit-charter.ts'
 
 const formatEditionName = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
@@ -127,7 +127,10 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
       mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
     })),
     returned: returnedDraftNotice(papers, row.state === 'draft', t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
+    papers: papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionStateBadge(approvalRequest.state, t),
+    })),
     panels,
     ...historyModel(history),
   }
@@ -188,7 +191,8 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   form('review', {
     path: `${charterRoute}/review`,
     fields: charterReviewFields,
-    suggest: ({unitId}, ctx) => suggestCountedYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
+    suggest: ({unitId}, ctx) =>
+      suggestCountedYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => reviewCharter(tx, deps, id, {...input, version}),
     flash: 'audit.said.reviewed',
@@ -233,7 +237,11 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({
       ...(await page()),
-      returned: returnedDraftNotice(await listApprovalRefs(deps.db, 'AuditCharter', id), state === 'draft', translatorFor(ctx)),
+      returned: returnedDraftNotice(
+        await listApprovalRefs(deps.db, 'AuditCharter', id),
+        state === 'draft',
+        translatorFor(ctx),
+      ),
       against: null,
       panels: await loadRecordPanels(deps, ctx.state.caller, {subject: 'AuditCharter', id}, ctx.state.lang),
     }),

@@ -1,4 +1,13 @@
-import {type Ability, type RecordBatch, entity, buildNameLookup, type Reader, rowById, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  buildNameLookup,
+  entity,
+  type Reader,
+  type RecordBatch,
+  rowById,
+  type Writer,
+  withEvents,
+} from '#core'
 import {auditDecisionColumns} from '../../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {charterPath} from './audit-charter.ts'
@@ -90,7 +99,10 @@ export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =
  * Loads a batch of charters for a compliance check: each audit unit's charter in force, or else its latest edition. The
  * batch is selected by ID or as the next page after an ID.
  */
-export async function loadCharterBatch(db: Reader, which: RecordBatch): Promise<(AuditCharterTable & {unitName: string})[]> {
+export async function loadCharterBatch(
+  db: Reader,
+  which: RecordBatch,
+): Promise<(AuditCharterTable & {unitName: string})[]> {
   const rows = await db
     .selectFrom('auditCharter')
     .innerJoin('unit', 'unit.id', 'auditCharter.unitId')

@@ -1,22 +1,29 @@
 // Finds the forms that resolve compliance results about the audit charter. A form returned as a plain path, without a
 // role, is for the chief audit executive.
 
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'
 import {findRequestForm, findSignatureCorrection} from '#services/approvals'
-import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {withCountedYear} from '../../yearly-act.ts'
-import {listCharterReviewActs, type CharterWithReview, listChartersWithReviews} from './audit-charter.store.ts'
+import {type CharterWithReview, listCharterReviewActs, listChartersWithReviews} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
 
 /** Returns the form for the next step towards an approved charter edition: drafting, submitting or signing. */
-async function approvalForm(editions: readonly CharterWithReview[], context: ResolvingFormContext): Promise<ResolvingForm> {
+async function approvalForm(
+  editions: readonly CharterWithReview[],
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const pending = editions.find(({state}) => state === 'draft' || state === 'proposed')
   if (!pending) return `${chartersPath}/new`
   return pending.requestId ? findRequestForm(pending.requestId, context) : `${charterPath(pending.id)}/proposal`
 }
 
-export async function charterResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function charterResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const editions = await listChartersWithReviews(deps.db, unitId ?? '')
   const isInForce = editions.some((each) => each.id === id && each.state === 'approved')

@@ -1,28 +1,32 @@
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, Refusal} from '#lib'
-import {type ApprovalResult, isBeingCorrected, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {type ApprovalResult, type ApprovalRouting, isBeingCorrected, submitForApproval} from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {changesAfterDecision} from '../../approval.ts'
 import {planItemsRemedy} from '../../set-up.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
-import {validateAuditableAgency} from '../universe/subject-choice.ts'
+import {validateAuditableAgency} from '../universe/auditable-choice.ts'
 import type {LongTermItemInput, LongTermPlanInput} from './long-term-audit-plan.fields.ts'
 import {lockLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
+  type FiscalYearRange,
   findApprovedPlanStartingIn,
-  parseLongTermItemYears,
+  findLongTermSubmissionProblem,
+  findOverlappingPlan,
+  listLongTermPlanYears,
   longTermMatter,
   longTermPlanPath,
-  findOverlappingPlan,
-  type FiscalYearRange,
-  findLongTermSubmissionProblem,
-  listLongTermPlanYears,
+  parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
-import {longTermPlanItems, listLongTermItems} from './long-term-item.store.ts'
+import {listLongTermItems, longTermPlanItems} from './long-term-item.store.ts'
 
-const buildDraftRow = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput, plans: LongTermAuditPlanTable[]) => ({
+const buildDraftRow = (
+  unitId: string,
+  {fromYear, toYear, strategy}: LongTermPlanInput,
+  plans: LongTermAuditPlanTable[],
+) => ({
   unitId,
   fromYear,
   toYear,
@@ -49,7 +53,8 @@ export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermP
   tx.require('draft', 'LongTermAuditPlan', {unitId})
   const plans = await lockLongTermPlans(tx.db, unitId)
   const overlapping = findOverlappingPlan(plans, input, [])
-  if (overlapping) throw invalidField('fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
+  if (overlapping)
+    throw invalidField('fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
   return longTermPlans.add(tx, 'draft', buildDraftRow(unitId, input, plans), 'drafted')
 }
 
@@ -83,7 +88,12 @@ export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanIn
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
   const overlapping = findOverlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
-  if (overlapping) throw invalidField(inForce ? 'toYear' : 'fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
+  if (overlapping)
+    throw invalidField(
+      inForce ? 'toYear' : 'fromYear',
+      yearsOverlapMessage(overlapping).key,
+      yearsOverlapMessage(overlapping).values,
+    )
   await assertItemsFit(tx, id, input)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
   await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')

@@ -1,27 +1,26 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {draftMenu, approvalStateTones} from '../../approval.ts'
+import {approvalStateTones, draftMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
-import {type TrackRecord, formatTrackRecord} from '../universe/track-record.ts'
+import {formatTrackRecord, type TrackRecord} from '../universe/track-record.ts'
 import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
-  isLongTermPlanActive,
-  longTermItemPath,
-  parseLongTermItemYears,
-  longTermPlanPath,
-  longTermPlansPath,
   filterClosedAgencyItems,
   findLongTermSubmissionProblem,
+  isLongTermPlanActive,
   listLongTermPlanYears,
+  longTermItemPath,
+  longTermPlanPath,
+  longTermPlansPath,
+  parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
-
 
 /** A long-term plan item with the audit history (`track`) of its auditable area, if it has an area. */
 type TrackedItem = LongTermItem & {track: TrackRecord | null}
@@ -142,7 +141,10 @@ export function longTermPlanPage(
             badge: editionBadge(edition, t),
           })),
     returned: returnedDraftNotice(papers, row.state === 'draft', t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
+    papers: papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionStateBadge(approvalRequest.state, t),
+    })),
     panels,
     ...historyModel(history),
   }
@@ -173,7 +175,12 @@ function closedAgenciesNotice(row: LongTermAuditPlanTable, items: LongTermItem[]
 }
 
 /** Builds the button that starts a new edition. Returns null while another edition is a draft or awaits a decision. */
-function nextEditionButton(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[], may: boolean, t: Translate) {
+function nextEditionButton(
+  row: LongTermAuditPlanTable,
+  editions: LongTermAuditPlanTable[],
+  may: boolean,
+  t: Translate,
+) {
   const ended = row.state === 'approved' || row.state === 'rejected'
   const hasPendingEdition = editions.some((each) => isLongTermPlanActive(each) && each.state !== 'approved')
   if (!may || !ended || hasPendingEdition) return null

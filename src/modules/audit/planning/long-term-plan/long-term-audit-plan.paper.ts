@@ -4,12 +4,12 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
-  type DocumentBlock,
-  numericCell,
   createNameFreezer,
-  textBlock,
+  type DocumentBlock,
+  documentCell,
+  numericCell,
   planAmendmentStake,
+  textBlock,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
@@ -18,8 +18,13 @@ import {defineAuditMemorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {applyLongTermPlanDecision, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
 import {listLongTermEditions, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
-import {parseLongTermItemYears, longTermMatter, longTermPlanPath, listLongTermPlanYears} from './long-term-audit-plan.ts'
-import {listLongTermItems, type LongTermItem} from './long-term-item.store.ts'
+import {
+  listLongTermPlanYears,
+  longTermMatter,
+  longTermPlanPath,
+  parseLongTermItemYears,
+} from './long-term-audit-plan.ts'
+import {type LongTermItem, listLongTermItems} from './long-term-item.store.ts'
 
 export const longTermPlanMemoTemplate = defineAuditMemorandum({
   matter: longTermMatter,
@@ -69,7 +74,10 @@ async function buildLongTermPlanRequest(
   const row = await longTermPlanById(db, id)
   if (!row) return null
   const {say, usedNames} = createNameFreezer(frozen)
-  const items = (await listLongTermItems(db, id)).map((item) => ({...item, agencyName: say(item.agencyId, item.agencyName)}))
+  const items = (await listLongTermItems(db, id)).map((item) => ({
+    ...item,
+    agencyName: say(item.agencyId, item.agencyName),
+  }))
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   const years = listLongTermPlanYears(row)
   const name = `แผนการตรวจสอบระยะยาว ปีงบประมาณ พ.ศ. ${row.fromYear}–${row.toYear}`
@@ -104,7 +112,13 @@ function buildItemTable(items: readonly LongTermItem[], years: readonly number[]
   const planned = items.map((item) => new Set(parseLongTermItemYears(item)))
   return {
     kind: 'table',
-    head: [numericCell('ที่'), documentCell('เรื่อง'), documentCell('หน่วยรับตรวจ'), documentCell('ประเภท'), ...years.map((year) => numericCell(String(year)))],
+    head: [
+      numericCell('ที่'),
+      documentCell('เรื่อง'),
+      documentCell('หน่วยรับตรวจ'),
+      documentCell('ประเภท'),
+      ...years.map((year) => numericCell(String(year))),
+    ],
     rows: [
       ...items.map(({what, agencyName, kind}, at) => [
         numericCell(String(at + 1)),
@@ -125,7 +139,9 @@ function buildItemTable(items: readonly LongTermItem[], years: readonly number[]
 }
 
 function buildReasonBlocks(items: readonly LongTermItem[]): DocumentBlock[] {
-  const rows = items.flatMap(({what, why}, at) => (why ? [[numericCell(String(at + 1)), documentCell(what), documentCell(why)]] : []))
+  const rows = items.flatMap(({what, why}, at) =>
+    why ? [[numericCell(String(at + 1)), documentCell(what), documentCell(why)]] : [],
+  )
   if (rows.length === 0) return []
   return [
     {kind: 'heading', text: 'เหตุผลที่บรรจุไว้ในแผน'},

@@ -13,48 +13,58 @@ import {
   confirmButton,
   field,
   formGroup,
+  getPageReader,
   loadById,
   loadRecordPanels,
   type Routes,
-  getPageReader,
   type ShownForm,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {longTermPlanTextCorrection, recordLongTermApproval} from '../../from-paper/approval.actions.ts'
 import {paperApprovalPageText} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {listApprovalRefs, auditProposalForm, returnedDraftNotice} from '../../paper-refs.ts'
+import {auditProposalForm, listApprovalRefs, returnedDraftNotice} from '../../paper-refs.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
-import {validateAuditableAgency, fillFormFromAuditable, auditableAreaWidget} from '../universe/subject-choice.ts'
+import {auditableAreaWidget, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {
   addLongTermItem,
   changeLongTermItem,
   draftLongTermPlan,
+  draftNextLongTermEdition,
   editLongTermPlan,
   longTermItemWithdrawal,
-  draftNextLongTermEdition,
   proposeLongTermPlan,
 } from './long-term-audit-plan.actions.ts'
-import {validateLongTermSpan, longTermItemFields, longTermPlanFields, longTermYearsField} from './long-term-audit-plan.fields.ts'
+import {
+  longTermItemFields,
+  longTermPlanFields,
+  longTermYearsField,
+  validateLongTermSpan,
+} from './long-term-audit-plan.fields.ts'
 import {formatLongTermPlanName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermApproval, longTermPlanMemoTemplate} from './long-term-audit-plan.paper.ts'
 import {listLongTermEditions, longTermPlans} from './long-term-audit-plan.store.ts'
 import {
+  findLongTermSubmissionProblem,
+  listLongTermPlanYears,
   longTermItemPath,
-  parseLongTermItemYears,
   longTermMatter,
   longTermPlanPath,
   longTermPlansPath,
-  findLongTermSubmissionProblem,
-  listLongTermPlanYears,
+  parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
-import {listLongTermItems, type LongTermItem, findLongTermItemArea, listLongTermPlanAreas} from './long-term-item.store.ts'
+import {
+  findLongTermItemArea,
+  type LongTermItem,
+  listLongTermItems,
+  listLongTermPlanAreas,
+} from './long-term-item.store.ts'
 
 const planRoute = `${longTermPlansPath}/:id`
 
@@ -129,14 +139,22 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/proposal`,
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposalForm<LongTermAuditPlanTable>(longTermApproval, longTermPlanMemoTemplate.name, formatLongTermPlanName),
+    ...auditProposalForm<LongTermAuditPlanTable>(
+      longTermApproval,
+      longTermPlanMemoTemplate.name,
+      formatLongTermPlanName,
+    ),
     view: 'audit/proposal',
     async model({id, state}, shown, ctx) {
       const t = translatorFor(ctx)
       const page = await shown.page()
       const why = findLongTermSubmissionProblem(await listLongTermItems(deps.db, id))
       const refused = page.refused ?? (why && callout('attention', t(why.key, why.values)))
-      const returned = returnedDraftNotice(await listApprovalRefs(deps.db, 'LongTermAuditPlan', id), state === 'draft', t)
+      const returned = returnedDraftNotice(
+        await listApprovalRefs(deps.db, 'LongTermAuditPlan', id),
+        state === 'draft',
+        t,
+      )
       return {...page, refused, returned, against: null, panels: []}
     },
     run: (tx, {id}, input) => proposeLongTermPlan(tx, deps, id, input),
@@ -193,7 +211,11 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
           longTermItemFields[name],
           z.preprocess(() => body[name], longTermItemFields[name].schema),
         )
-      return {what: filled('what'), agencyId: filled('agencyId'), years: longTermYearsField(listLongTermPlanYears(plan).map(String))}
+      return {
+        what: filled('what'),
+        agencyId: filled('agencyId'),
+        years: longTermYearsField(listLongTermPlanYears(plan).map(String)),
+      }
     },
     widgets: (plan: PlanWithItem, t: Translate, ctx: Ctx) => itemChoices(deps, plan, t, ctx),
     view: 'audit/long-term-plan/item',
@@ -227,7 +249,9 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
 
 async function loadItem(ctx: Ctx, deps: Deps): Promise<PlanWithItem> {
   const plan = await loadById(deps, longTermPlans, 'draft')(ctx)
-  const item = ctx.params.item ? (await listLongTermItems(deps.db, plan.id)).find(({id}) => id === ctx.params.item) : null
+  const item = ctx.params.item
+    ? (await listLongTermItems(deps.db, plan.id)).find(({id}) => id === ctx.params.item)
+    : null
   if (item === undefined) throw notFound()
   const id = String(ctx.state.body.auditableId ?? '')
   const auditable = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined

@@ -1,4 +1,4 @@
-import {type Ability, entity, lockRow, buildNameLookup, type Reader, type Writer} from '#core'
+import {type Ability, buildNameLookup, entity, lockRow, type Reader, type Writer} from '#core'
 import {auditDecisionColumns} from '../../approval.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
@@ -42,7 +42,10 @@ export async function visibleLongTermPlans(
 }
 
 /** Lists the editions of a long-term plan, latest first. Editions of one plan have the same first year. */
-export const listLongTermEditions = (db: Reader, {unitId, fromYear}: LongTermAuditPlanTable): Promise<LongTermAuditPlanTable[]> =>
+export const listLongTermEditions = (
+  db: Reader,
+  {unitId, fromYear}: LongTermAuditPlanTable,
+): Promise<LongTermAuditPlanTable[]> =>
   plans(db).where('unitId', '=', unitId).where('fromYear', '=', fromYear).orderBy('edition', 'desc').execute()
 
 export const longTermPlanById = (db: Reader, id: string): Promise<LongTermAuditPlanTable | undefined> =>
@@ -61,7 +64,11 @@ export async function lockLongTermPlans(db: Writer, unitId: string): Promise<Lon
  * The approved plans that cover a fiscal year, to be cited by an annual plan. There is at most one, because plans do
  * not overlap.
  */
-export const listLongTermPlansCoveringYear = (db: Reader, unitId: string, year: number): Promise<LongTermAuditPlanTable[]> =>
+export const listLongTermPlansCoveringYear = (
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<LongTermAuditPlanTable[]> =>
   plans(db)
     .where('unitId', '=', unitId)
     .where('state', '=', 'approved')

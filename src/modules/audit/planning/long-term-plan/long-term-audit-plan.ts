@@ -24,8 +24,10 @@ export const isLongTermPlanActive = ({state}: Pick<StoredPlan, 'state'>): boolea
   state === 'approved' || state === 'proposed' || state === 'draft'
 
 /** Finds the approved plan that starts in `fromYear`. A new edition with that first year replaces it. */
-export const findApprovedPlanStartingIn = <P extends StoredPlan>(plans: readonly P[], fromYear: number): P | undefined =>
-  plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
+export const findApprovedPlanStartingIn = <P extends StoredPlan>(
+  plans: readonly P[],
+  fromYear: number,
+): P | undefined => plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
 /**
  * Finds a draft, submitted or approved plan that already covers any of these years, ignoring the plans in
@@ -35,7 +37,14 @@ export const findOverlappingPlan = <P extends StoredPlan>(
   plans: readonly P[],
   {fromYear, toYear}: FiscalYearRange,
   excludedIds: readonly string[],
-) => plans.find((plan) => isLongTermPlanActive(plan) && !excludedIds.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
+) =>
+  plans.find(
+    (plan) =>
+      isLongTermPlanActive(plan) &&
+      !excludedIds.includes(plan.id) &&
+      plan.fromYear <= toYear &&
+      fromYear <= plan.toYear,
+  )
 
 type ItemWithAgency = {what: string; agencyName: string; agencyClosedOn: string | null}
 

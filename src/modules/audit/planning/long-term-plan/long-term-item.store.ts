@@ -34,7 +34,6 @@ export async function listLongTermItems(db: Reader, planId: string): Promise<Lon
   return rows.map(withAgency)
 }
 
-
 /**
  * Lists the auditable areas for a long-term plan: those of the unit's latest audit universe, and those of earlier years
  * that the items refer to.
@@ -56,8 +55,13 @@ export async function listLongTermPlanAreas(
  * Finds the latest version of the auditable area that an item refers to. An item without such a reference is matched by
  * agency and name.
  */
-export function findLongTermItemArea(item: LongTermItemTable, auditables: readonly AuditableTable[]): AuditableTable | undefined {
+export function findLongTermItemArea(
+  item: LongTermItemTable,
+  auditables: readonly AuditableTable[],
+): AuditableTable | undefined {
   const named = auditables.find(({id}) => id === item.auditableId)
   if (named) return auditables.find((auditable) => auditableLineageId(auditable) === auditableLineageId(named))
-  return auditables.find(({agencyId, name}) => agencyId === item.agencyId && removeWhitespace(name) === removeWhitespace(item.what))
+  return auditables.find(
+    ({agencyId, name}) => agencyId === item.agencyId && removeWhitespace(name) === removeWhitespace(item.what),
+  )
 }

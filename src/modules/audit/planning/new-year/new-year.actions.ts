@@ -1,17 +1,35 @@
 import {hasChangedFields, type Tx, translator} from '#core'
-import {conflict, pluckIds, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem, pluckIds} from '#lib'
 import {field, type Input, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import type {AuditKind} from '../../audit-kind.ts'
-import {addAnnualPlanItem, draftNextPlanEdition, lockDraftAnnualPlan, recordPlanOmission, createAnnualPlan, removeAnnualPlanItem} from '../plan/annual-audit-plan.actions.ts'
-import {annualPlanEditions, listAnnualPlanEditions, findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'
+import {
+  addAnnualPlanItem,
+  createAnnualPlan,
+  draftNextPlanEdition,
+  lockDraftAnnualPlan,
+  recordPlanOmission,
+  removeAnnualPlanItem,
+} from '../plan/annual-audit-plan.actions.ts'
+import {annualPlanEditions, findAnnualPlanByYear, listAnnualPlanEditions} from '../plan/annual-audit-plan.store.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
-import {planDrops, listEngagementsByLineage, unfinishedAuditName, type UnfinishedAudit} from '../plan/carry-over.store.ts'
-import {deleteOmission, annualPlanItems, listPlanEditionItems, listOmittedHighRisks} from '../plan/plan-item.store.ts'
+import {
+  listEngagementsByLineage,
+  planDrops,
+  type UnfinishedAudit,
+  unfinishedAuditName,
+} from '../plan/carry-over.store.ts'
+import {annualPlanItems, deleteOmission, listOmittedHighRisks, listPlanEditionItems} from '../plan/plan-item.store.ts'
 import {parsePlanItemLists, type StaffedAudit, withBarredAuditors} from '../plan/plan-staff.store.ts'
 import {carryRiskScoresForward} from '../risk/risk-assessment.actions.ts'
 import {copyUniverseFromLastYear} from '../universe/auditable.actions.ts'
-import {listUnfinishedAuditTeam, type AuditUnitYear, type NewYearPlanData, loadNewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
+import {
+  type AuditUnitYear,
+  findDuplicatePlanItem,
+  listUnfinishedAuditTeam,
+  loadNewYearPlanData,
+  type NewYearPlanData,
+} from './new-year.store.ts'
 import {proposeMonths} from './proposed-months.store.ts'
 import {suggestPlanItems} from './suggestions.ts'
 
@@ -21,7 +39,9 @@ const thai = translator('th')
 async function createPlanWithPreviousCapacity(tx: Tx, {unitId, year}: AuditUnitYear): Promise<string> {
   const id = await createAnnualPlan(tx, unitId, year)
   const lastPlan = await findAnnualPlanByYear(tx.db, unitId, year - 1)
-  const last = (await listAnnualPlanEditions(tx.db, lastPlan ? [lastPlan.id] : [])).find(({state}) => state === 'approved')
+  const last = (await listAnnualPlanEditions(tx.db, lastPlan ? [lastPlan.id] : [])).find(
+    ({state}) => state === 'approved',
+  )
   if (!last) return id
   const {leaveDays, trainingDays, otherDays, reserveDays, reserveBudget} = last
   const {edition} = await lockDraftAnnualPlan(tx, id)
@@ -35,7 +55,10 @@ async function createPlanWithPreviousCapacity(tx: Tx, {unitId, year}: AuditUnitY
  * @throws Refusal conflict
  */
 async function openDraft(tx: Tx, before: NewYearPlanData) {
-  const {edition} = await lockDraftAnnualPlan(tx, before.edition?.planId ?? (await createPlanWithPreviousCapacity(tx, before)))
+  const {edition} = await lockDraftAnnualPlan(
+    tx,
+    before.edition?.planId ?? (await createPlanWithPreviousCapacity(tx, before)),
+  )
   if (before.copiesUniverse) await copyUniverseFromLastYear(tx, before.unitId, before.year)
   return {...(await loadNewYearPlanData(tx.db, tx.ability, before, tx.today)), edition}
 }
@@ -46,7 +69,12 @@ type Draft = Awaited<ReturnType<typeof openDraft>>
  * returns all auditors who are not barred.
  */
 async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit: StaffedAudit): Promise<string[]> {
-  const [judged] = await withBarredAuditors(tx.db, {unitId, fiscalYear: year}, [{...audit, auditors: auditorIds}], tx.today)
+  const [judged] = await withBarredAuditors(
+    tx.db,
+    {unitId, fiscalYear: year},
+    [{...audit, auditors: auditorIds}],
+    tx.today,
+  )
   const free = auditorIds.filter((id) => !judged?.barred.includes(id))
   const own = free.filter((id) => audit.auditors.includes(id))
   return own.length > 0 ? own : free
@@ -91,7 +119,8 @@ function isChange(decision: Decision, {carried, drop, isDecided}: UnfinishedAudi
   return decision.outcome === 'dropped' ? drop?.reason !== decision.reason : isDecided
 }
 
-const requireUnfinishedAudit = ({unfinished}: NewYearPlanData, {key}: Decision) => orNotFound(unfinished.find(({id}) => id === key))
+const requireUnfinishedAudit = ({unfinished}: NewYearPlanData, {key}: Decision) =>
+  orNotFound(unfinished.find(({id}) => id === key))
 
 /**
  * Records in the year's draft plan whether each unfinished audit is carried over or dropped. An approved plan gets a
@@ -99,7 +128,11 @@ const requireUnfinishedAudit = ({unfinished}: NewYearPlanData, {key}: Decision) 
  * @returns the plan's ID, or null if nothing changed
  * @throws Refusal invalid; conflict: the plan awaits approval, or someone else has decided on an audit meanwhile
  */
-export async function decideUnfinishedAudits(tx: Tx, before: NewYearPlanData, decisions: Decision[]): Promise<string | null> {
+export async function decideUnfinishedAudits(
+  tx: Tx,
+  before: NewYearPlanData,
+  decisions: Decision[],
+): Promise<string | null> {
   const changes = decisions.filter((each) => isChange(each, requireUnfinishedAudit(before, each)))
   if (changes.length === 0) return null
   if (before.edition?.state === 'approved' || before.edition?.state === 'rejected')
@@ -136,7 +169,13 @@ async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, deci
   const columns = {...toCarriedItemColumns(decision), lineageId: audit.id, carriedFromYear: audit.fromYear}
   const existing = audit.carried ?? twin
   if (existing) {
-    await annualPlanItems.change(tx, await annualPlanItems.locked(tx, existing.id, null), columns, 'audit-carried', event)
+    await annualPlanItems.change(
+      tx,
+      await annualPlanItems.locked(tx, existing.id, null),
+      columns,
+      'audit-carried',
+      event,
+    )
     return []
   }
   const {item, engagement, agencyId} = audit

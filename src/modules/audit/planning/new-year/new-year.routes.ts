@@ -5,15 +5,32 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound, readJson} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
-import {optionalTickedValues, optionalText} from '#web/fields'
+import {optionalText, optionalTickedValues} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
-import {flattenRowValues, sectionedFormView, jointVersion, numberedRows, getRecordForRow, assertSameJointVersion} from '../../fieldwork/stage/stage-form.ts'
+import {
+  assertSameJointVersion,
+  flattenRowValues,
+  getRecordForRow,
+  jointVersion,
+  numberedRows,
+  sectionedFormView,
+} from '../../fieldwork/stage/stage-form.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
-import {requireAuditors, planItemsRemedy} from '../../set-up.ts'
-import {carryOverPath, planDraftPath, planPath, plansPath, fiscalYearBeingPlanned} from '../plan/annual-audit-plan.ts'
+import {planItemsRemedy, requireAuditors} from '../../set-up.ts'
+import {carryOverPath, fiscalYearBeingPlanned, planDraftPath, planPath, plansPath} from '../plan/annual-audit-plan.ts'
 import {universeYearPath} from '../universe/auditable.ts'
-import {validateCarryOverDecision, decideUnfinishedAudits, carryOverDecisionFields, draftPlanFromSuggestions} from './new-year.actions.ts'
-import {estimateRemainingPersonDays, type NewYearPlanData, loadNewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
+import {
+  carryOverDecisionFields,
+  decideUnfinishedAudits,
+  draftPlanFromSuggestions,
+  validateCarryOverDecision,
+} from './new-year.actions.ts'
+import {
+  estimateRemainingPersonDays,
+  findDuplicatePlanItem,
+  loadNewYearPlanData,
+  type NewYearPlanData,
+} from './new-year.store.ts'
 import {proposeMonths} from './proposed-months.store.ts'
 import {suggestionSourceLabel, suggestPlanItems} from './suggestions.ts'
 
@@ -82,7 +99,8 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     path: carryOverPath,
     load: (ctx: Ctx) => loadUnfinished(ctx, deps),
     requireOpen({edition}) {
-      if (edition?.state === 'proposed') throw conflict('carryOver.problem.proposed', planItemsRemedy(planPath(edition.planId)))
+      if (edition?.state === 'proposed')
+        throw conflict('carryOver.problem.proposed', planItemsRemedy(planPath(edition.planId)))
     },
     fields: {
       year: yearField,
@@ -92,24 +110,29 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     adapt: ({audits}) => ({decisions: numberedRows(carryOverDecisionFields, audits)}),
     values: (read) => ({
       year: read.year,
-      ...flattenRowValues<CarryOverFormData['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
-        const item = carried ?? twin
-        // An audit that was left undecided when the form was last saved stays undecided by default.
-        const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
-        return {
-          outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
-          personDays: item?.personDays ?? daysLeft,
-          budget: (item ?? audit.item)?.budget ?? 0,
-          months: item ? readJson(item.months) : audit.proposedMonths,
-          reason: carried?.why ?? drop?.reason,
-        }
-      }),
+      ...flattenRowValues<CarryOverFormData['audits'][number], unknown>(
+        read.audits,
+        ({carried, drop, twin, daysLeft, ...audit}) => {
+          const item = carried ?? twin
+          // An audit that was left undecided when the form was last saved stays undecided by default.
+          const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
+          return {
+            outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
+            personDays: item?.personDays ?? daysLeft,
+            budget: (item ?? audit.item)?.budget ?? 0,
+            months: item ? readJson(item.months) : audit.proposedMonths,
+            reason: carried?.why ?? drop?.reason,
+          }
+        },
+      ),
     }),
     version: (read) => read.version,
     lead: ({year}) => ({year}),
     ...sectionedFormView(buildAuditSections),
     check: ({decisions = [], reason}, {audits}) =>
-      withReason(decisions, reason).flatMap((each) => validateCarryOverDecision(each, getRecordForRow(audits, each.key))),
+      withReason(decisions, reason).flatMap((each) =>
+        validateCarryOverDecision(each, getRecordForRow(audits, each.key)),
+      ),
     run(tx, read, {decisions, reason}, {version}) {
       assertSameJointVersion(read, version)
       return decideUnfinishedAudits(tx, read, withReason(decisions, reason))

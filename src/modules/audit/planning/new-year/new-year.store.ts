@@ -11,8 +11,8 @@ import type {AuditableTable} from '../../tables.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {listLongTermItems} from '../long-term-plan/long-term-item.store.ts'
-import {listAnnualPlanEditions, findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'
-import {type UnfinishedAudit, listUnfinishedAudits} from '../plan/carry-over.store.ts'
+import {findAnnualPlanByYear, listAnnualPlanEditions} from '../plan/annual-audit-plan.store.ts'
+import {listUnfinishedAudits, type UnfinishedAudit} from '../plan/carry-over.store.ts'
 import {listApprovedPlanItems, listPlanEditionItems, listPlanOmissions} from '../plan/plan-item.store.ts'
 import {isSameAudit} from '../plan/plan-matching.ts'
 import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
@@ -21,7 +21,7 @@ import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
 import {loadLastScoreLookup} from '../risk/risk-grounds.store.ts'
 import {minutesToPersonDays} from '../schedule/quarters.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
-import {auditableLineageId, auditableIdentityKey, removeWhitespace} from '../universe/auditable.ts'
+import {auditableIdentityKey, auditableLineageId, removeWhitespace} from '../universe/auditable.ts'
 import {listUncopiedAuditables} from '../universe/universe-import.store.ts'
 
 export type AuditUnitYear = {unitId: string; year: number}
@@ -83,14 +83,24 @@ async function buildAreaFinder(db: Reader, things: AuditableTable[], items: Item
     const named = rows.find(({id}) => id === auditableId)
     const ofAgency = things.filter((auditable) => auditable.agencyId === agencyId)
     return named
-      ? ofAgency.find((auditable) => auditableLineageId(auditable) === auditableLineageId(named) || auditableIdentityKey(auditable) === auditableIdentityKey(named))
+      ? ofAgency.find(
+          (auditable) =>
+            auditableLineageId(auditable) === auditableLineageId(named) ||
+            auditableIdentityKey(auditable) === auditableIdentityKey(named),
+        )
       : ofAgency.find(({name}) => removeWhitespace(name) === removeWhitespace(what))
   }
 }
 
 /** Lists the current team of an unfinished audit, or else the auditors named in last year's plan. */
-export async function listUnfinishedAuditTeam(db: Reader, {engagement, item}: UnfinishedAudit, today: Day): Promise<string[]> {
-  const members = engagement ? (await listTeamMemberships(db, engagement.id)).filter((each) => isActiveOnOrAfter(each, today)) : []
+export async function listUnfinishedAuditTeam(
+  db: Reader,
+  {engagement, item}: UnfinishedAudit,
+  today: Day,
+): Promise<string[]> {
+  const members = engagement
+    ? (await listTeamMemberships(db, engagement.id)).filter((each) => isActiveOnOrAfter(each, today))
+    : []
   return members.length > 0 ? members.map(({officialId}) => officialId) : readJson(item?.auditors ?? '[]')
 }
 
@@ -98,7 +108,11 @@ export async function listUnfinishedAuditTeam(db: Reader, {engagement, item}: Un
  * Estimates the person-days left for an unfinished audit: the planned days less the time recorded before the new year,
  * and at least one.
  */
-export async function estimateRemainingPersonDays(db: Reader, {engagement, item}: UnfinishedAudit, year: number): Promise<number> {
+export async function estimateRemainingPersonDays(
+  db: Reader,
+  {engagement, item}: UnfinishedAudit,
+  year: number,
+): Promise<number> {
   if (!engagement) return item?.personDays ?? 1
   const {minutes} = await db
     .selectFrom('workHours')

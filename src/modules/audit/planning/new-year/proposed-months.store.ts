@@ -5,8 +5,8 @@ import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts
 import {parsePlanItemLists, withBarredAuditors} from '../plan/plan-staff.store.ts'
 import {listAuditorFreeDays} from '../schedule/free-days.ts'
 import {listAuditorAbsences} from '../schedule/schedule.store.ts'
-import {listMonthsInSpan, intersectSpans, fiscalYearSpan} from '../schedule/working-time.ts'
-import {estimateRemainingPersonDays, type NewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
+import {fiscalYearSpan, intersectSpans, listMonthsInSpan} from '../schedule/working-time.ts'
+import {estimateRemainingPersonDays, findDuplicatePlanItem, type NewYearPlanData} from './new-year.store.ts'
 import {type MonthlyCapacity, spreadOverMonths} from './spread-months.ts'
 import {listRemainingFiscalMonths, type PlanItemSuggestion} from './suggestions.ts'
 
@@ -14,7 +14,10 @@ import {listRemainingFiscalMonths, type PlanItemSuggestion} from './suggestions.
 async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYearPlanData): Promise<MonthlyCapacity[]> {
   const {fromDay, toDay} = fiscalYearSpan(year)
   const rest = {fromDay: today > fromDay ? today : fromDay, toDay}
-  const leaves = [...(await listAuditorAbsences(db, postedIds, rest)), ...(await listPeriodsAfterDeparture(db, unitId, postedIds, rest))]
+  const leaves = [
+    ...(await listAuditorAbsences(db, postedIds, rest)),
+    ...(await listPeriodsAfterDeparture(db, unitId, postedIds, rest)),
+  ]
   const diary = {slots: [], leaves, calendar: await holidayCalendar(db)}
   return listMonthsInSpan(rest).flatMap((month) =>
     postedIds.map((officialId) => ({
@@ -31,7 +34,11 @@ async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYea
  * they take no months from the selected ones.
  * @returns functions that return the months for the ID of an unfinished audit or a suggestion
  */
-export async function proposeMonths(db: Reader, read: NewYearPlanData, suggestions: readonly PlanItemSuggestion[] = []) {
+export async function proposeMonths(
+  db: Reader,
+  read: NewYearPlanData,
+  suggestions: readonly PlanItemSuggestion[] = [],
+) {
   const {unitId, year, today, postedIds} = read
   const openMonths = listRemainingFiscalMonths(read)
   type Audit = Pick<Parameters<typeof withBarredAuditors>[2][number], 'what' | 'agencyId' | 'kind' | 'lineageId'>

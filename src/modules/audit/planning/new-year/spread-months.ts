@@ -35,7 +35,8 @@ const usableAuditorMonths = (cells: readonly AuditorMonth[], {barred}: AuditWork
 const freeCapacity = (cells: readonly AuditorMonth[], share: number) =>
   sumCounts(cells.map(({days, load}) => Math.max(0, Math.floor(days * share) - load)))
 
-const loadShareOf = (cells: readonly AuditorMonth[]) => sumCounts(cells.map(({load}) => load)) / sumCounts(cells.map(({days}) => days))
+const loadShareOf = (cells: readonly AuditorMonth[]) =>
+  sumCounts(cells.map(({load}) => load)) / sumCounts(cells.map(({days}) => days))
 
 /** Books each person-day on the auditor and month that are least loaded. */
 function bookPersonDays(cells: readonly AuditorMonth[], personDays: number): void {
@@ -46,7 +47,12 @@ function bookPersonDays(cells: readonly AuditorMonth[], personDays: number): voi
 }
 
 /** Returns the best run of consecutive months with room for the audit, or undefined if no run has room. */
-function findMonths(cells: readonly AuditorMonth[], openMonths: readonly number[], audit: AuditNeedingMonths, share: number) {
+function findMonths(
+  cells: readonly AuditorMonth[],
+  openMonths: readonly number[],
+  audit: AuditNeedingMonths,
+  share: number,
+) {
   const runs = openMonths.flatMap((_, last) =>
     openMonths.slice(0, last + 1).map((_, first) => {
       const months = openMonths.slice(first, last + 1)
@@ -90,7 +96,10 @@ export function spreadOverMonths(
   // Audits with few months have the least choice, so they are booked first.
   for (const audit of planned.toSorted((a, b) => a.months.length - b.months.length)) {
     const months = openOf(audit)
-    bookPersonDays(usableAuditorMonths(cells, audit, months), Math.ceil((audit.personDays * months.length) / (audit.months.length || 1)))
+    bookPersonDays(
+      usableAuditorMonths(cells, audit, months),
+      Math.ceil((audit.personDays * months.length) / (audit.months.length || 1)),
+    )
   }
   const chosen = new Map<string, ChosenMonths>()
   function choose(audit: AuditNeedingMonths, months: readonly number[] | undefined) {

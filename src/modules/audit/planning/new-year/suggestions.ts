@@ -72,7 +72,9 @@ export function suggestPlanItems(read: NewYearPlanData) {
   return listCandidates(read).flatMap((candidate) => {
     const {id, source, thing, agencyId} = candidate
     const coversCandidate = (item: Subject | undefined) => item !== undefined && covers(read, item, candidate)
-    const leftover = unfinished.find((audit) => coversCandidate(audit.item ?? audit.carried) || isSameAudit(audit, candidate))
+    const leftover = unfinished.find(
+      (audit) => coversCandidate(audit.item ?? audit.carried) || isSameAudit(audit, candidate),
+    )
     const what = leftover?.isFieldworkOver
       ? thai('planDraft.ofYear', {what: candidate.what.slice(0, 210), year})
       : candidate.what

@@ -1,7 +1,7 @@
 // The facts about annual plans that the rules check, read in batches.
 
 import {sql} from 'kysely'
-import {type RecordBatch, type Reader, readInBatches} from '#core'
+import {type Reader, type RecordBatch, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
@@ -99,7 +99,9 @@ async function countUnexplainedOmissions(
   editions: Map<string, PlanEditionTable>,
 ): Promise<Map<string, number>> {
   const bases = await db.selectFrom('planningBasis').selectAll().execute()
-  const bounds = new Map(plans.map(({id, unitId, fiscalYear}) => [id, pickPlanningBasis(bases, unitId, fiscalYear).highFrom]))
+  const bounds = new Map(
+    plans.map(({id, unitId, fiscalYear}) => [id, pickPlanningBasis(bases, unitId, fiscalYear).highFrom]),
+  )
   const ids = [...editions.values()].map(({id}) => id)
   if (ids.length === 0) return new Map()
   const rows = await selectUnexplainedOmissions(db, ids)

@@ -1,6 +1,12 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem, readJson} from '#lib'
-import {type ApprovalResult, isBeingCorrected, resolveProposalDate, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  isBeingCorrected,
+  resolveProposalDate,
+  submitForApproval,
+} from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {changesAfterDecision} from '../../approval.ts'
 import {planItemsRemedy} from '../../set-up.ts'
@@ -9,14 +15,31 @@ import {auditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {freezeRiskAssessment, unfreezeRiskAssessment} from '../risk/risk-freeze.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
-import {validateAuditableAgency} from '../universe/subject-choice.ts'
+import {validateAuditableAgency} from '../universe/auditable-choice.ts'
 import type {PlanFoundation, PlanItemInput, PlanItemValues} from './annual-audit-plan.fields.ts'
-import {annualPlanEditions, listAnnualPlanEditions, annualAuditPlans, supersedePlanEditions} from './annual-audit-plan.store.ts'
+import {
+  annualAuditPlans,
+  annualPlanEditions,
+  listAnnualPlanEditions,
+  supersedePlanEditions,
+} from './annual-audit-plan.store.ts'
 import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
-import {planDrops, listDroppedAudits, listUnfinishedAudits} from './carry-over.store.ts'
-import {deleteOmission, insertOmissions, annualPlanItems, listPlanEditionItems, listPlanOmissions} from './plan-item.store.ts'
+import {listDroppedAudits, listUnfinishedAudits, planDrops} from './carry-over.store.ts'
+import {
+  annualPlanItems,
+  deleteOmission,
+  insertOmissions,
+  listPlanEditionItems,
+  listPlanOmissions,
+} from './plan-item.store.ts'
 import {isSameAudit} from './plan-matching.ts'
-import {hasStayingAuditor, countAuditorsForYear, parsePlanItemLists, validatePlanStaffing, withHeadcount} from './plan-staff.store.ts'
+import {
+  countAuditorsForYear,
+  hasStayingAuditor,
+  parsePlanItemLists,
+  validatePlanStaffing,
+  withHeadcount,
+} from './plan-staff.store.ts'
 
 /**
  * The default days per auditor that are unavailable for audits: leave, about 40 hours of training, and other work. The
@@ -58,7 +81,11 @@ type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
  * Locks an annual plan and its draft edition.
  * @throws Refusal not-found, forbidden; conflict: the plan has no draft
  */
-export async function lockDraftAnnualPlan(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
+export async function lockDraftAnnualPlan(
+  tx: Tx,
+  planId: string,
+  action: 'draft' | 'propose' = 'draft',
+): Promise<DraftPlan> {
   const plan = await annualAuditPlans.lockForUpdate(tx, planId, action, null)
   const [latest] = await listAnnualPlanEditions(tx.db, [planId])
   if (!latest) throw notFound()
@@ -100,7 +127,8 @@ export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: App
     throw conflict('carryOver.problem.outdated', {remedy})
   }
   // A plan approved before the office used Mukda is recorded unchanged, even if it names auditors who have left.
-  const namesLeaver = !edition.earlierOn && (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemLists))).length > 0
+  const namesLeaver =
+    !edition.earlierOn && (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemLists))).length > 0
   if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeRiskAssessment(tx, plan)
   const {auditors} = await withHeadcount(tx.db, plan, edition)
@@ -200,7 +228,9 @@ async function validatePlanItem(
     else if (auditable.withinRemit === 0) addProblem('auditableId', 'audit.problem.outsideRemit')
     else problems.push(...validateAuditableAgency(auditable, input.agencyId))
   }
-  const carried = (await listPlanEditionItems(tx.db, edition.id)).filter(({carriedFromYear}) => carriedFromYear !== null)
+  const carried = (await listPlanEditionItems(tx.db, edition.id)).filter(
+    ({carriedFromYear}) => carriedFromYear !== null,
+  )
   const isNewName = !current || !isSameAudit(current, input)
   if (isNewName && carried.some((item) => isSameAudit(item, input))) addProblem('what', 'carryOver.problem.twin')
   // A carried-over item keeps its agency unless that agency was closed or merged. Otherwise its engagement would count
@@ -223,7 +253,11 @@ const toItemColumns = ({months, auditors, ...rest}: PlanItemValues) => ({
 const planEventTarget = ({plan}: DraftPlan) => ({subjectId: plan.id, unitId: plan.unitId})
 
 /** Adds an audit to the draft plan, and deletes any recorded reason for omitting its auditable area. */
-export async function addAnnualPlanItem(tx: Tx, planId: string, {version: _version, ...input}: PlanItemInput): Promise<string> {
+export async function addAnnualPlanItem(
+  tx: Tx,
+  planId: string,
+  {version: _version, ...input}: PlanItemInput,
+): Promise<string> {
   const draft = await lockDraftAnnualPlan(tx, planId)
   await validatePlanItem(tx, draft, input, null)
   const editionId = draft.edition.id

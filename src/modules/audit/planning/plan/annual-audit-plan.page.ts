@@ -1,24 +1,24 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
-import {type RecordTimeline, historyModel} from '#services/history'
+import {historyModel, type RecordTimeline} from '#services/history'
 import {plainList} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {draftMenu, approvalStateTones} from '../../approval.ts'
+import {approvalStateTones, draftMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
-import {unscoredAreasWarning, riskPath} from '../risk/risk-assessment.ts'
+import {riskPath, unscoredAreasWarning} from '../risk/risk-assessment.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
 import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {
+  type CarryOverOutcome,
   calculatePlanCapacity,
   carryOverPath,
-  type CarryOverOutcome,
-  formatCarryOverOutcome,
   fiscalMonths,
+  formatCarryOverOutcome,
   planDraftPath,
   planPath,
   plansPath,
@@ -174,7 +174,10 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
       : [],
     returned: inner ? returnedDraftNotice(inner.papers, edition.state === 'draft', t) : null,
     papers: inner
-      ? inner.papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)}))
+      ? inner.papers.map((approvalRequest) => ({
+          ...approvalRequest,
+          badge: decisionStateBadge(approvalRequest.state, t),
+        }))
       : [],
     panels: inner ? inner.panels : [],
     ...historyModel(history),
@@ -186,7 +189,9 @@ const isLatestEdition = (editions: PlanEditionTable[], each: PlanEditionTable) =
 type InternalDetails = NonNullable<AnnualPlanPageData['inner']>
 
 /** The data from which a plan's warnings are derived. It is the same for every user. */
-type CheckedPlan = Pick<AnnualPlanPageData, 'plan' | 'edition' | 'items' | 'workingDays'> & {inner: Omit<InternalDetails, 'panels'> | null}
+type CheckedPlan = Pick<AnnualPlanPageData, 'plan' | 'edition' | 'items' | 'workingDays'> & {
+  inner: Omit<InternalDetails, 'panels'> | null
+}
 
 function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | null {
   const number = unfinished.filter(({isDecided}) => !isDecided).length
@@ -196,7 +201,12 @@ function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | nu
 const outdatedText = (unfinished: UnfinishedAudit[], t: Translate): string | null =>
   unfinished.some(({outdatedOn}) => outdatedOn) ? t('carryOver.problem.outdated') : null
 
-function buildUnfinishedSection({plan}: AnnualPlanPageData, {unfinished, drops}: InternalDetails, mayDecide: boolean, t: Translate) {
+function buildUnfinishedSection(
+  {plan}: AnnualPlanPageData,
+  {unfinished, drops}: InternalDetails,
+  mayDecide: boolean,
+  t: Translate,
+) {
   if (unfinished.length + drops.length === 0) return null
   return {
     undecided: undecidedText(unfinished, t),
@@ -266,7 +276,6 @@ function capacityBars({edition, items, workingDays, inner}: CheckedPlan, t: Tran
     uncertain: workingDays.certain ? null : t('audit.plan.holidaysUnknown'),
   }
 }
-
 
 /**
  * Builds the warnings about a draft annual plan, each with a link to where it can be fixed. Returns null if there are

@@ -6,14 +6,14 @@ import {pluckIds, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
-  type DocumentBlock,
-  numericCell,
-  headingBlock,
   createNameFreezer,
+  type DocumentBlock,
+  documentCell,
   dutyReliefStake,
-  textBlock,
+  headingBlock,
+  numericCell,
   planAmendmentStake,
+  textBlock,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
@@ -27,10 +27,16 @@ import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {formatRisk, unscoredAreasWarning} from '../risk/risk-assessment.ts'
 import {applyAnnualPlanDecision, proposePlan} from './annual-audit-plan.actions.ts'
-import {listAnnualPlanEditions, planById, annualAuditPlans} from './annual-audit-plan.store.ts'
+import {annualAuditPlans, listAnnualPlanEditions, planById} from './annual-audit-plan.store.ts'
 import {calculatePlanCapacity, planMatter, planPath} from './annual-audit-plan.ts'
-import {type DroppedAuditRow, listDroppedAudits, unfinishedAuditName, type UnfinishedAudit, listUnfinishedAudits} from './carry-over.store.ts'
-import {listPlanEditionItems, type OmittedHighRisk, listOmittedHighRisks, type PlanItemRow} from './plan-item.store.ts'
+import {
+  type DroppedAuditRow,
+  listDroppedAudits,
+  listUnfinishedAudits,
+  type UnfinishedAudit,
+  unfinishedAuditName,
+} from './carry-over.store.ts'
+import {listOmittedHighRisks, listPlanEditionItems, type OmittedHighRisk, type PlanItemRow} from './plan-item.store.ts'
 import {listDepartingAuditors, parsePlanItemLists, withHeadcount} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
@@ -71,7 +77,8 @@ export const planApproval: ApprovalKind = {
   async drifted(_, db, {subjectId, names}, on) {
     const plan = await planById(db, subjectId)
     return (plan ? await listUnfinishedForPlan(db, plan) : []).flatMap((audit) => {
-      const day = audit.outdatedOn ?? (names?.[contraryKey]?.includes(audit.id) ? null : findContradictingStepDate(audit))
+      const day =
+        audit.outdatedOn ?? (names?.[contraryKey]?.includes(audit.id) ? null : findContradictingStepDate(audit))
       return day && day <= on ? [{key: 'carryOver.overtaken', values: {what: unfinishedAuditName(audit), day}}] : []
     })
   },
@@ -123,7 +130,9 @@ const listUnfinishedForPlan = (db: Reader, {unitId, fiscalYear}: AnnualAuditPlan
   listUnfinishedAudits(db, unitId, fiscalYear, fiscalYearStart(fiscalYear))
 
 function undecidedText(unfinished: UnfinishedAudit[]): string {
-  const all = unfinished.flatMap((audit) => (audit.isDecided ? [] : `${unfinishedAuditName(audit)} (${audit.agencyName})`))
+  const all = unfinished.flatMap((audit) =>
+    audit.isDecided ? [] : `${unfinishedAuditName(audit)} (${audit.agencyName})`,
+  )
   const list = `${all.length > maxUndecided ? 'เช่น' : 'ได้แก่'} ${all.slice(0, maxUndecided).join(', ')}`
   return all.length === 0 ? '' : `ณ วันที่เสนอแผน มีงานที่ยังไม่ได้รายงานผล ${all.length} เรื่อง ${list}`
 }
@@ -154,7 +163,9 @@ async function buildPlanRequest(
   }))
   const year = plan.fiscalYear
   const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''
-  const isUnassessed = frozen ? unassessedKey in frozen : !(await findRiskAssessment(db, plan.unitId, year))?.completedOn
+  const isUnassessed = frozen
+    ? unassessedKey in frozen
+    : !(await findRiskAssessment(db, plan.unitId, year))?.completedOn
   const source = isUnassessed ? say(unassessedKey, '') : 'จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
   const unfinished = frozen ? [] : await listUnfinishedForPlan(db, plan)
   say(contraryKey, pluckIds(unfinished.filter(findContradictingStepDate)).join())
@@ -199,7 +210,8 @@ async function buildPlanBlocks(
   const capacity = calculatePlanCapacity(edition, items, days)
   const people = [...new Set(items.flatMap(({auditors}) => readJson(auditors)))]
   const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
-  const leavers = isCopy || edition.earlierOn ? [] : await listDepartingAuditors(db, plan, items.map(parsePlanItemLists))
+  const leavers =
+    isCopy || edition.earlierOn ? [] : await listDepartingAuditors(db, plan, items.map(parsePlanItemLists))
   for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))
     called.set(id, lastDay < fiscalYearStart(year) ? `ผู้มาดำรงตำแหน่งแทน${name}` : `${name} หรือผู้มาดำรงตำแหน่งแทน`)
   const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
@@ -259,7 +271,9 @@ const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
   rows: [
     ...items.map((item, at) => [
       numericCell(String(at + 1)),
-      documentCell(item.carriedFromYear ? `${item.what} (${t('carryOver.from', {year: item.carriedFromYear})})` : item.what),
+      documentCell(
+        item.carriedFromYear ? `${item.what} (${t('carryOver.from', {year: item.carriedFromYear})})` : item.what,
+      ),
       documentCell(item.agencyName),
       documentCell(t(`audit.kind.${item.kind}`)),
       documentCell(readJson(item.months).map(monthName).join(' ')),

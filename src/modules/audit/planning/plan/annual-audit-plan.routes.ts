@@ -6,10 +6,20 @@ import {showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
-import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageReader,
+  loadById,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
+import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {checkPublication, paperApprovalPageText, planPaperFields} from '../../from-paper/approval.fields.ts'
-import {annualPlanTextCorrection, recordPlanApproval, assertPlanHasItems} from '../../from-paper/plan.actions.ts'
+import {annualPlanTextCorrection, assertPlanHasItems, recordPlanApproval} from '../../from-paper/plan.actions.ts'
 import {recordAuditOrderSigner} from '../../from-paper/signer.actions.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
@@ -21,34 +31,40 @@ import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {listYearAuditables, visibleAuditable} from '../universe/auditable.store.ts'
 import {plannableYearSchema} from '../universe/auditable.ts'
-import {validateAuditableAgency, fillFormFromAuditable, auditableAreaWidget} from '../universe/subject-choice.ts'
+import {auditableAreaWidget, fillFormFromAuditable, validateAuditableAgency} from '../universe/auditable-choice.ts'
 import {
   addAnnualPlanItem,
-  draftNextPlanEdition,
   changeAnnualPlanItem,
-  recordPlanOmission,
   createAnnualPlan,
+  draftNextPlanEdition,
   proposePlan,
   publishPlan,
+  recordPlanOmission,
   removeAnnualPlanItem,
   savePlanFoundation,
 } from './annual-audit-plan.actions.ts'
 import {
-  validateEarlierApproval,
-  validateAuditOrder,
-  planFoundationFields,
   annualPlanItemFields,
   type PlanItemValues,
+  planFoundationFields,
+  validateAuditOrder,
+  validateEarlierApproval,
 } from './annual-audit-plan.fields.ts'
 import {buildPlanWarningNotice, planList, planPage} from './annual-audit-plan.page.ts'
-import {planApproval, annualPlanMemoTemplate} from './annual-audit-plan.paper.ts'
-import {listAnnualPlanEditions, annualAuditPlans, visiblePlans} from './annual-audit-plan.store.ts'
+import {annualPlanMemoTemplate, planApproval} from './annual-audit-plan.paper.ts'
+import {annualAuditPlans, listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {planComparisonPage} from './plan-comparison.page.ts'
 import {listPlanEditionItems, listPlanOmissions, loadPlanItemAreas} from './plan-item.store.ts'
-import {listBarredAuditorWarnings, listDepartingAuditors, parsePlanItemLists, validatePlanStaffing, listPlanStaffWarnings, withHeadcount} from './plan-staff.store.ts'
-import {loadRequestedAnnualPlan, loadPlanComparison, loadAnnualPlanPageData} from './read-plan.ts'
-
+import {
+  listBarredAuditorWarnings,
+  listDepartingAuditors,
+  listPlanStaffWarnings,
+  parsePlanItemLists,
+  validatePlanStaffing,
+  withHeadcount,
+} from './plan-staff.store.ts'
+import {loadAnnualPlanPageData, loadPlanComparison, loadRequestedAnnualPlan} from './read-plan.ts'
 
 /** A plan with its latest edition. */
 export type LoadedPlan = AnnualAuditPlanTable & {edition: PlanEditionTable}
@@ -125,10 +141,12 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertAnnualPlanDraft,
     fields: planFoundationFields,
     async widgets(plan, t) {
-      const options = (await listLongTermPlansCoveringYear(deps.db, plan.unitId, plan.fiscalYear)).map(({id, fromYear, toYear}) => ({
-        value: id,
-        label: t('audit.plan.longTermOf', {from: fromYear, to: toYear}),
-      }))
+      const options = (await listLongTermPlansCoveringYear(deps.db, plan.unitId, plan.fiscalYear)).map(
+        ({id, fromYear, toYear}) => ({
+          value: id,
+          label: t('audit.plan.longTermOf', {from: fromYear, to: toYear}),
+        }),
+      )
       const isLater = plan.edition.number > 1
       return {longTermPlanId: {options}, ...(isLater && {earlierOn: null, earlierBy: null, earlierLetter: null})}
     },
@@ -187,7 +205,9 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/proposal`,
     load: loadAnnualPlan(deps, 'propose'),
     requireOpen: assertAnnualPlanDraft,
-    ...auditProposalForm(planApproval, annualPlanMemoTemplate.name, (plan: LoadedPlan, t) => t('audit.plan.ofYear', yearOfPlan(plan))),
+    ...auditProposalForm(planApproval, annualPlanMemoTemplate.name, (plan: LoadedPlan, t) =>
+      t('audit.plan.ofYear', yearOfPlan(plan)),
+    ),
     view: 'audit/proposal',
     async model({edition, ...plan}, {page}, ctx) {
       const t = translatorFor(ctx)
@@ -226,7 +246,12 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const plan = await loadRequestedAnnualPlan(ctx, deps)
   if (!can(ctx.state.caller.ability, 'inspect', 'AnnualAuditPlan', plan)) throw notFound()
-  show(ctx, deps, 'audit/plan/comparison', planComparisonPage(await loadPlanComparison(deps, plan), getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'audit/plan/comparison',
+    planComparisonPage(await loadPlanComparison(deps, plan), getPageReader(ctx, deps)),
+  )
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -278,7 +303,12 @@ const itemForm = (deps: Deps) => ({
   // Departing auditors are rejected when the plan is submitted.
   questions: async (plan: LoadedPlan & {item?: {lineageId: string}}, input: PlanItemValues) => [
     ...(await validatePlanStaffing(deps.db, plan, [input])).map(({message}) => message),
-    ...(await listBarredAuditorWarnings(deps.db, plan, [{...input, lineageId: plan.item?.lineageId}], deps.clock.today())),
+    ...(await listBarredAuditorWarnings(
+      deps.db,
+      plan,
+      [{...input, lineageId: plan.item?.lineageId}],
+      deps.clock.today(),
+    )),
   ],
   check: async (input: Partial<PlanItemValues>, _: LoadedPlan, ctx: Ctx) => [
     ...validateAuditOrder(input),
@@ -298,7 +328,11 @@ function planItemRoutes(router: Routes, deps: Deps): void {
     async values({unitId, fiscalYear}, ctx) {
       const auditable = await findAuditable(ctx, deps, ctx.query.thing)
       const isOfYear = auditable?.unitId === unitId && auditable.fiscalYear === fiscalYear
-      const subject = isOfYear && {auditableId: auditable.id, what: auditable.name.slice(0, 240), agencyId: auditable.agencyId}
+      const subject = isOfYear && {
+        auditableId: auditable.id,
+        what: auditable.name.slice(0, 240),
+        agencyId: auditable.agencyId,
+      }
       return {times: 1, budget: '0', ...subject}
     },
     version: () => 0,

@@ -1,4 +1,4 @@
-import {type Ability, entity, buildNameLookup, type Reader, rowById, type Writer, withEvents} from '#core'
+import {type Ability, buildNameLookup, entity, type Reader, rowById, type Writer, withEvents} from '#core'
 import {auditDecisionColumns} from '../../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {planPath} from './annual-audit-plan.ts'
@@ -29,7 +29,11 @@ export const visiblePlans = (db: Reader, ability: Ability): Promise<AnnualAuditP
 
 export const planById = (db: Reader, id: string) => rowById(db, 'annualAuditPlan', id)
 
-export const findAnnualPlanByYear = (db: Reader, unitId: string, year: number): Promise<AnnualAuditPlanTable | undefined> =>
+export const findAnnualPlanByYear = (
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<AnnualAuditPlanTable | undefined> =>
   db
     .selectFrom('annualAuditPlan')
     .selectAll()

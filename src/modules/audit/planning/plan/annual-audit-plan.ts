@@ -26,7 +26,13 @@ export const fiscalMonths = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const
 /** The unit's capacity in the year against what the plan needs, in person-days. */
 export type PlanCapacity = {available: number; asked: number; reserve: number; left: number}
 
-type CapacitySettings = {auditors: number; leaveDays: number; trainingDays: number; otherDays: number; reserveDays: number}
+type CapacitySettings = {
+  auditors: number
+  leaveDays: number
+  trainingDays: number
+  otherDays: number
+  reserveDays: number
+}
 
 /**
  * Compares the available and required person-days. Available days are all auditors' working days less leave, training

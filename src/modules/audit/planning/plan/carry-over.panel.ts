@@ -16,7 +16,10 @@ export const carryOverPanels: PanelLoader = async ({db, clock}, {ability}, {subj
   const audits = await listUnfinishedAudits(db, plan.unitId, plan.fiscalYear, clock.today())
   const items = audits.flatMap(({engagement: row}) =>
     row && can(ability, 'read', 'Engagement', row)
-      ? {text: `${formatEngagementNumber(row, t)} · ${row.title} · ${t(`engagement.state.${row.state}`)}`, href: engagementPath(row.id)}
+      ? {
+          text: `${formatEngagementNumber(row, t)} · ${row.title} · ${t(`engagement.state.${row.state}`)}`,
+          href: engagementPath(row.id),
+        }
       : [],
   )
   return items.length > 0

@@ -5,7 +5,7 @@ import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
-import {listAnnualPlanEditions, annualPlanEventOptions, findAnnualPlanByYear} from './annual-audit-plan.store.ts'
+import {annualPlanEventOptions, findAnnualPlanByYear, listAnnualPlanEditions} from './annual-audit-plan.store.ts'
 import {type CarryOverOutcome, fiscalYearBeingPlanned} from './annual-audit-plan.ts'
 import {listApprovedPlanItems, listPlanEditionItems} from './plan-item.store.ts'
 
@@ -48,12 +48,20 @@ export async function isAuditDropped(db: Reader, lineageId: string): Promise<boo
  * Loads the carry-over decisions of a year's approved plan, keyed by lineage ID. Each is dated by the approval of the
  * edition that first made it.
  */
-export async function loadCarryOverOutcomes(db: Reader, unitId: string, year: number): Promise<Map<string, CarryOverOutcome>> {
+export async function loadCarryOverOutcomes(
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<Map<string, CarryOverOutcome>> {
   const plan = await findAnnualPlanByYear(db, unitId, year)
   let outcomes = new Map<string, CarryOverOutcome>()
   for (const {id, approvedOn} of (await listAnnualPlanEditions(db, plan ? [plan.id] : [])).toReversed()) {
     if (approvedOn === null) continue
-    const toOutcomeEntry = (lineageId: string, outcome: CarryOverOutcome['outcome'], reason: string): [string, CarryOverOutcome] => {
+    const toOutcomeEntry = (
+      lineageId: string,
+      outcome: CarryOverOutcome['outcome'],
+      reason: string,
+    ): [string, CarryOverOutcome] => {
       const before = outcomes.get(lineageId)
       return [lineageId, {outcome, reason, year, day: before?.outcome === outcome ? before.day : approvedOn}]
     }

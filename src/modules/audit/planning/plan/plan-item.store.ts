@@ -32,7 +32,9 @@ export async function listPlanEditionItems(db: Reader, editionId: string): Promi
     .innerJoin('annualAuditPlan as plan', 'plan.id', 'edition.planId')
     .selectAll('planItem')
     .select('auditable.risk')
-    .select(agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`))
+    .select(
+      agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`),
+    )
     .where('planItem.editionId', '=', editionId)
     .orderBy('planItem.position')
     .orderBy('planItem.id')

@@ -36,7 +36,10 @@ const matchers: readonly Matcher[] = [
 ]
 
 /** Maps each of this year's audits to its match in last year's plan. An audit of last year is matched at most once. */
-export function matchPlanItems<N extends MatchablePlanItem, B extends MatchablePlanItem>(now: readonly N[], before: readonly B[]): Map<N, B> {
+export function matchPlanItems<N extends MatchablePlanItem, B extends MatchablePlanItem>(
+  now: readonly N[],
+  before: readonly B[],
+): Map<N, B> {
   const found = new Map<N, B>()
   const left = new Set(before)
   for (const same of matchers)

@@ -48,7 +48,9 @@ export async function readPlanProgress(
       )
       const inForceIds = new Set(inForce.values())
       const isDone = (lineageId: string) =>
-        audits.get(lineageId)?.some(({endedOn, cancelledOn}) => isOnOrBefore(endedOn, day) && !isOnOrBefore(cancelledOn, day)) ||
+        audits
+          .get(lineageId)
+          ?.some(({endedOn, cancelledOn}) => isOnOrBefore(endedOn, day) && !isOnOrBefore(cancelledOn, day)) ||
         drops.some((drop) => drop.lineageId === lineageId && inForceIds.has(drop.editionId))
       const editionId = inForce.get(planId) ?? ownIds[0]
       return ownItems.filter((item) => item.editionId === editionId && !isDone(item.lineageId)).length

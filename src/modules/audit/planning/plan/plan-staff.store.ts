@@ -2,7 +2,7 @@
 // and whether the headcount is right.
 
 import {loadRecordEvents, type Reader} from '#core'
-import {pluckIds, type Message, type Problem, readJson} from '#lib'
+import {type Message, type Problem, pluckIds, readJson} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {problemAt} from '#web/fields'
@@ -29,7 +29,11 @@ export const firstPlannedMonth = (year: number, months: readonly number[]) =>
  * Lists the plan's auditors who leave before the year ends, each with the assigned items that start after their last
  * day.
  */
-export async function listDepartingAuditors<I extends Staffed>(db: Reader, {unitId, fiscalYear}: Plan, items: readonly I[]) {
+export async function listDepartingAuditors<I extends Staffed>(
+  db: Reader,
+  {unitId, fiscalYear}: Plan,
+  items: readonly I[],
+) {
   const ids = [...new Set(items.flatMap(({auditors}) => auditors))]
   const lastDayOf = await loadLastServiceDayLookup(db, ids)
   const leavers = ids.flatMap((id) => {
@@ -69,7 +73,12 @@ export type StaffedAudit = Staffed &
  * Adds to each item the auditors whom an impairment bars from its team. An item without an engagement is checked as if
  * it started in its first planned month.
  */
-export async function withBarredAuditors(db: Reader, {unitId, fiscalYear}: Plan, items: readonly StaffedAudit[], today: Day) {
+export async function withBarredAuditors(
+  db: Reader,
+  {unitId, fiscalYear}: Plan,
+  items: readonly StaffedAudit[],
+  today: Day,
+) {
   const engagements = await listEngagementsByLineage(
     db,
     unitId,
@@ -144,7 +153,12 @@ export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEdition
  * Lists the staffing warnings for a draft or submitted edition: more auditors than the register shows, and barred
  * auditors.
  */
-export async function listPlanStaffWarnings(db: Reader, plan: Plan, edition: PlanEditionTable, today: Day): Promise<Message[]> {
+export async function listPlanStaffWarnings(
+  db: Reader,
+  plan: Plan,
+  edition: PlanEditionTable,
+  today: Day,
+): Promise<Message[]> {
   if (edition.state !== 'draft' && edition.state !== 'proposed') return []
   const {auditors} = await withHeadcount(db, plan, edition)
   const registered = await countAuditorsForYear(db, plan)

@@ -1,6 +1,6 @@
 import {type Reader, rawQuery, withEvents} from '#core'
 import type {PlanningBasisTable, RiskAssessmentTable} from '../../tables.ts'
-import {pickPlanningBasis, type PlanningBasis} from './planning-basis.ts'
+import {type PlanningBasis, pickPlanningBasis} from './planning-basis.ts'
 
 export const planningBases = withEvents('planningBasis', {
   subject: 'AuditUnit',
@@ -20,7 +20,6 @@ export const listPlanningBases = (db: Reader, unitId: string): Promise<PlanningB
 /** Loads the planning criteria that apply to a unit in a fiscal year. */
 export const loadPlanningBasis = async (db: Reader, unitId: string, year: number): Promise<PlanningBasis> =>
   pickPlanningBasis(await listPlanningBases(db, unitId), unitId, year)
-
 
 type PlanningYear = Pick<RiskAssessmentTable, 'fiscalYear' | 'things' | 'frozenAt'>
 

@@ -66,8 +66,10 @@ export function pickPlanningBasis(
 /**
  * The weighted mean of the scores, in hundredths. Exact, because weights are whole hundredths and scores whole numbers.
  */
-export const calculateRiskScore = (scores: Record<RiskFactorKey, number>, {factors}: Pick<PlanningBasis, 'factors'>): number =>
-  factors.reduce((sum, {key, weight}) => sum + weight * scores[key], 0)
+export const calculateRiskScore = (
+  scores: Record<RiskFactorKey, number>,
+  {factors}: Pick<PlanningBasis, 'factors'>,
+): number => factors.reduce((sum, {key, weight}) => sum + weight * scores[key], 0)
 
 export type RiskLevel = 'high' | 'medium' | 'low'
 

@@ -1,7 +1,7 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
 
 import {type Caller, can, type Deps, translator} from '#core'
-import {pluckIds, notFound, orNotFound, readJson} from '#lib'
+import {notFound, orNotFound, pluckIds, readJson} from '#lib'
 import {loadTimeline} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf, type Lang} from '#thai'
@@ -9,15 +9,20 @@ import {type Ctx, idParam, loadRecordPanels} from '#web'
 import {listApprovalRefs} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {auditorNames} from '../auditor/auditor.store.ts'
-import {longTermPlanById, listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {listLongTermPlansCoveringYear, longTermPlanById} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
-import {buildPlanWarningNotice, type AnnualPlanPageData} from './annual-audit-plan.page.ts'
-import {listAnnualPlanEditions, findAnnualPlanByYear, annualAuditPlans} from './annual-audit-plan.store.ts'
-import {listDroppedAudits, listEngagementsByLineage, loadCarryOverOutcomes, listUnfinishedAudits} from './carry-over.store.ts'
-import {listPlanEditionItems, listOmittedHighRisks, type PlanItemRow, loadPlanItemAreas} from './plan-item.store.ts'
+import {type AnnualPlanPageData, buildPlanWarningNotice} from './annual-audit-plan.page.ts'
+import {annualAuditPlans, findAnnualPlanByYear, listAnnualPlanEditions} from './annual-audit-plan.store.ts'
+import {
+  listDroppedAudits,
+  listEngagementsByLineage,
+  listUnfinishedAudits,
+  loadCarryOverOutcomes,
+} from './carry-over.store.ts'
+import {listOmittedHighRisks, listPlanEditionItems, loadPlanItemAreas, type PlanItemRow} from './plan-item.store.ts'
 import type {MatchablePlanItem} from './plan-matching.ts'
-import {listDepartingAuditors, parsePlanItemLists, listPlanStaffWarnings, withHeadcount} from './plan-staff.store.ts'
+import {listDepartingAuditors, listPlanStaffWarnings, parsePlanItemLists, withHeadcount} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
@@ -110,7 +115,10 @@ export async function listAnnualPlanWarnings(deps: Deps, plan: AnnualAuditPlanTa
   if (!edition) return []
   const items = await listPlanEditionItems(db, edition.id)
   const workingDays = countFiscalYearWorkingDays(plan.fiscalYear, await holidayCalendar(db))
-  const inner = await loadInternalDetails(deps, plan, edition, {basis: await loadPlanningBasis(db, plan.unitId, plan.fiscalYear), lang})
+  const inner = await loadInternalDetails(deps, plan, edition, {
+    basis: await loadPlanningBasis(db, plan.unitId, plan.fiscalYear),
+    lang,
+  })
   const staffed = items.map((item) => ({...item, ...parsePlanItemLists(item)}))
   const objections = buildPlanWarningNotice(
     {plan, edition: await withHeadcount(db, plan, edition), items, workingDays, inner},
@@ -137,7 +145,10 @@ export async function loadPlanComparison(
     const shown = editions.find(({state}) => state === 'approved') ?? editions[0]
     if (!shown) return []
     const areasByItem = await loadPlanItemAreas(db, shown.id)
-    return (await listPlanEditionItems(db, shown.id)).map((item) => ({...item, thing: areasByItem.get(item.id) ?? null}))
+    return (await listPlanEditionItems(db, shown.id)).map((item) => ({
+      ...item,
+      thing: areasByItem.get(item.id) ?? null,
+    }))
   }
   const last = await findAnnualPlanByYear(db, plan.unitId, plan.fiscalYear - 1)
   return {

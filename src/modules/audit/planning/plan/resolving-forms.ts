@@ -1,18 +1,18 @@
 // Finds the form that resolves a compliance result about an annual audit plan.
 
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {fiscalYearEnd} from '#thai'
 import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
-import {riskGridPath, riskYearPath, riskPath} from '../risk/risk-assessment.ts'
+import {riskGridPath, riskPath, riskYearPath} from '../risk/risk-assessment.ts'
 import {risksAssessedActName} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {
-  listEditionEngagements,
   highestUnexplainedRisk,
+  listEditionEngagements,
   type PlanState,
   planStateById,
   planStateOfYear,
@@ -30,7 +30,11 @@ const forChiefAuditor = (href: string, {caller, unitId}: ResolvingFormContext): 
   role: 'chief-auditor',
 })
 
-export async function planResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function planResolvingForm(
+  id: string,
+  fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, ruleId} = context
   const path = planPath(id)
   const plan = await planStateById(deps.db, id)
@@ -57,7 +61,10 @@ export async function planApprovalForm(fiscalYear: number, context: ResolvingFor
   return correction ? forChiefAuditor(correction, context) : findSignatureCorrection(subject, plan.id, context)
 }
 
-async function nextApprovalStep({id, state, hasItems}: PlanState, context: ResolvingFormContext): Promise<ResolvingForm> {
+async function nextApprovalStep(
+  {id, state, hasItems}: PlanState,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const path = planPath(id)
   if (state === 'draft') return hasItems ? forChiefAuditor(`${path}/proposal`, context) : `${path}/items/new`
   if (state !== 'proposed') return `${path}/editions/new`
@@ -68,7 +75,8 @@ async function assessmentForm(plan: PlanState, context: ResolvingFormContext): P
   const {id, fiscalYear, things, assessed} = plan
   const year = `?year=${fiscalYear}`
   const correction =
-    context.ruleId === riskAssessmentRule && (await findPaperEntryFormPath(context.deps.db, {subject, id}, risksAssessedActName))
+    context.ruleId === riskAssessmentRule &&
+    (await findPaperEntryFormPath(context.deps.db, {subject, id}, risksAssessedActName))
   if (correction) return forChiefAuditor(correction, context)
   if (plan.frozenAt)
     return plan.state === 'proposed'
@@ -76,7 +84,8 @@ async function assessmentForm(plan: PlanState, context: ResolvingFormContext): P
       : forChiefAuditor(`${riskPath}/correction${year}`, context)
   if (!things) return `${universePath}/new${year}`
   // The button that reopens a concluded assessment is on the assessment's page.
-  if (plan.completedOn && !plan.correctingSince) return forChiefAuditor(`${riskYearPath(fiscalYear)}#page-actions`, context)
+  if (plan.completedOn && !plan.correctingSince)
+    return forChiefAuditor(`${riskYearPath(fiscalYear)}#page-actions`, context)
   return assessed === things ? forChiefAuditor(`${riskPath}/conclusion${year}`, context) : `${riskGridPath}${year}`
 }
 
@@ -91,7 +100,10 @@ const nextAuditSteps: Record<string, string> = {
  * Returns the path of the next step of the first unfinished audit. For a past result, returns the correction form of an
  * audit that ended late.
  */
-async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: ResolvingFormContext): Promise<string | null> {
+async function auditForm(
+  {editionId, fiscalYear}: PlanState,
+  {deps, isPast}: ResolvingFormContext,
+): Promise<string | null> {
   const audits = await listEditionEngagements(deps.db, editionId)
   if (isPast) {
     const late = audits.find(({endedOn}) => endedOn !== null && endedOn > fiscalYearEnd(fiscalYear))

@@ -2,7 +2,7 @@
 
 import type {Json} from '#lib'
 import type {Approver} from '../../approver.ts'
-import type {ApprovalColumns, PublicationColumns, AuditRecordedColumns} from '../../paper-columns.ts'
+import type {ApprovalColumns, AuditRecordedColumns, PublicationColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {

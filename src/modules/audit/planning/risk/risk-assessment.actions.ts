@@ -1,22 +1,22 @@
 import {can, type Tx} from '#core'
-import {conflict, pluckIds, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, newId, notFound, orNotFound, type Problem, pluckIds} from '#lib'
 import type {RequestState} from '#web'
-import {listAuditYears, recountAuditYear, emptyAuditYear} from '../../audit-year.store.ts'
+import {emptyAuditYear, listAuditYears, recountAuditYear} from '../../audit-year.store.ts'
 import {universeRemedy} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {listAnnualPlanEditions, findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'
-import {planningBases, listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
-import {riskFactorKeys, type PlanningBasis, calculateRiskScore} from '../plan/planning-basis.ts'
+import {findAnnualPlanByYear, listAnnualPlanEditions} from '../plan/annual-audit-plan.store.ts'
+import {listPlanningBases, loadPlanningBasis, planningBases} from '../plan/planning-basis.store.ts'
+import {calculateRiskScore, type PlanningBasis, riskFactorKeys} from '../plan/planning-basis.ts'
 import {requireEditableUniverseYear} from '../universe/auditable.actions.ts'
-import {auditables, listYearAuditables, filterYearAuditableIds, recalculateRemit} from '../universe/auditable.store.ts'
+import {auditables, filterYearAuditableIds, listYearAuditables, recalculateRemit} from '../universe/auditable.store.ts'
 import type {PlanningBasisInput, RiskScoresInput} from './risk-assessment.fields.ts'
 import {
   insertRiskAssessment,
-  lockRiskAssessment,
   listRiskOpinions,
   loadRiskOpinionsByArea,
   loadYearRiskOpinions,
+  lockRiskAssessment,
   riskAssessments,
   upsertRiskOpinion,
 } from './risk-assessment.store.ts'
@@ -212,11 +212,17 @@ export async function setPlanningBasis(tx: Tx, unitId: string, input: PlanningBa
  * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen; invalid at `things`: an area
  * has been scored meanwhile, or has no earlier score
  */
-export async function carryRiskScoresForward(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
+export async function carryRiskScoresForward(
+  tx: Tx,
+  unitId: string,
+  input: {year: number; things: string[]; reason: string},
+) {
   const {year, reason} = input
   tx.require('conclude', 'RiskAssessment', {unitId})
   await lockYearForScoring(tx, unitId, year)
-  const areasById = new Map((await listYearAuditables(tx.db, unitId, year)).map((auditable) => [auditable.id, auditable]))
+  const areasById = new Map(
+    (await listYearAuditables(tx.db, unitId, year)).map((auditable) => [auditable.id, auditable]),
+  )
   const lastOf = await loadLastScoreLookup(tx.db, unitId, year)
   const problems: Problem[] = []
   const addProblem = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})

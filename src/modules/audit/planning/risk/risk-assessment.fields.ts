@@ -3,7 +3,13 @@ import {z} from 'zod'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {budgetSources, type RiskFactorKey, riskFactorKeys, type PlanningBasis, riskScales} from '../plan/planning-basis.ts'
+import {
+  budgetSources,
+  type PlanningBasis,
+  type RiskFactorKey,
+  riskFactorKeys,
+  riskScales,
+} from '../plan/planning-basis.ts'
 
 export const mapRiskFactors = <T>(make: (key: RiskFactorKey) => T) =>
   Object.fromEntries(riskFactorKeys.map((key) => [key, make(key)])) as Record<RiskFactorKey, T>
@@ -48,7 +54,9 @@ const decimal = (label: string, help: string | null) =>
 export const planningBasisFields = {
   fromYear: field.integer(2550, 2650, {label: 'audit.basis.fromYear', help: 'audit.basis.fromYearHelp'}),
   scale: field.radios(riskScales, 'audit.basis.scales', {label: 'audit.basis.scale'}),
-  ...mapRiskFactors((key) => decimal(`audit.factor.${key}`, key === riskFactorKeys[0] ? 'audit.basis.weightHelp' : null)),
+  ...mapRiskFactors((key) =>
+    decimal(`audit.factor.${key}`, key === riskFactorKeys[0] ? 'audit.basis.weightHelp' : null),
+  ),
   highFrom: decimal('audit.basis.highFrom', 'audit.basis.highFromHelp'),
   sources: field.checkboxes(budgetSources, 'audit.source', {
     label: 'audit.basis.sources',

@@ -1,16 +1,16 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {confirmButton, fact, type PageReader, buildPager, withQuery} from '#web'
+import {buildPager, confirmButton, fact, type PageReader, withQuery} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import type {RiskAssessmentTable} from '../../tables.ts'
 import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableKinds, auditablePath, universeYearPath, universePath} from '../universe/auditable.ts'
-import {universePageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
+import {auditableKinds, auditablePath, universePath, universeYearPath} from '../universe/auditable.ts'
+import {type RankedAuditable, universePageSize} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {RiskHeatMapCell} from './risk-assessment.store.ts'
-import {riskCarryForwardPath, formatRisk, unscoredAreasWarning, riskPath} from './risk-assessment.ts'
+import {formatRisk, riskCarryForwardPath, riskPath, unscoredAreasWarning} from './risk-assessment.ts'
 import {filteredRiskGridPath} from './risk-grid.ts'
 
 export type RiskPageData = {
@@ -66,7 +66,8 @@ export function riskPage(read: RiskPageData, reader: PageReader) {
     scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),
     carry: may && !concluded && assessed < areaCount ? `${riskCarryForwardPath}?year=${year}` : null,
     unscored: areaCount - assessed,
-    conclude: may && !concluded && areaCount > 0 && assessed === areaCount ? `${riskPath}/conclusion?year=${year}` : null,
+    conclude:
+      may && !concluded && areaCount > 0 && assessed === areaCount ? `${riskPath}/conclusion?year=${year}` : null,
     reopen: may && concluded ? reopenButton(year, concluded, reader) : null,
     correct:
       frozen && can(ability, 'conclude', 'RiskAssessment', {unitId}) ? `${riskPath}/correction?year=${year}` : null,

@@ -1,7 +1,14 @@
 // The printed risk assessment of a year: the method and the ranking.
 
 import {type Deps, type Reader, rowById, translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  loadOfficeNames,
+  numericCell,
+  textBlock,
+} from '#services/approvals'
 import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {agencyNamesOn} from '../../agency.store.ts'
@@ -10,7 +17,7 @@ import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {type AuditableRow, listYearAuditablesByRisk} from '../universe/auditable.store.ts'
 import {findRiskAssessment, riskAssessments} from './risk-assessment.store.ts'
-import {formatRisk, isRiskAssessmentConcluded, unscoredAreasWarning, riskYearPath, riskPath} from './risk-assessment.ts'
+import {formatRisk, isRiskAssessmentConcluded, riskPath, riskYearPath, unscoredAreasWarning} from './risk-assessment.ts'
 
 /** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
@@ -64,7 +71,14 @@ export async function buildRiskMemo(deps: Deps, db: Reader, unitId: string, year
       ตารางลำดับความเสี่ยง: [
         {
           kind: 'table',
-          head: [numericCell('ที่'), documentCell('เรื่อง'), documentCell('หน่วยรับตรวจ'), numericCell('คะแนน'), documentCell('ระดับ'), numericCell('ปีก่อน')],
+          head: [
+            numericCell('ที่'),
+            documentCell('เรื่อง'),
+            documentCell('หน่วยรับตรวจ'),
+            numericCell('คะแนน'),
+            documentCell('ระดับ'),
+            numericCell('ปีก่อน'),
+          ],
           rows: rows.map((row, at) => [
             numericCell(String(at + 1)),
             documentCell(row.name),
@@ -92,7 +106,14 @@ export async function buildRiskMemo(deps: Deps, db: Reader, unitId: string, year
 function carriedBlocks(ranked: readonly AuditableRow[]): DocumentBlock[] {
   const rows = ranked.flatMap(({name, carriedFromYear, carriedReason}, at) =>
     carriedFromYear
-      ? [[numericCell(String(at + 1)), documentCell(name), numericCell(String(carriedFromYear)), documentCell(carriedReason ?? '')]]
+      ? [
+          [
+            numericCell(String(at + 1)),
+            documentCell(name),
+            numericCell(String(carriedFromYear)),
+            documentCell(carriedReason ?? ''),
+          ],
+        ]
       : [],
   )
   const head = [numericCell('ที่'), documentCell('เรื่อง'), numericCell('คะแนนของปี'), documentCell('เหตุผล')]

@@ -2,35 +2,43 @@ import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, parseFields, type Routes, getPageReader, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, getPageReader, parseFields, type Routes, translatorFor} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
-import {riskLevelThresholds, type RiskFactorKey} from '../plan/planning-basis.ts'
-import {hiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
+import {type RiskFactorKey, riskLevelThresholds} from '../plan/planning-basis.ts'
+import {hiddenFiscalYearField, hiddenYearInput} from '../universe/auditable.fields.ts'
 import {type AuditableRow, listYearAuditables} from '../universe/auditable.store.ts'
 import {universePath} from '../universe/auditable.ts'
-import {buildAuditableListQuery, universePageSize, rankAuditables} from '../universe/auditable-list.store.ts'
+import {buildAuditableListQuery, rankAuditables, universePageSize} from '../universe/auditable-list.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
 import {assertUniverseNotFrozen, auditableForms} from '../universe/universe-forms.ts'
 import {
   beginRiskCorrection,
   concludeRiskAssessment,
-  scoreAuditableArea,
   reopenRiskAssessment,
+  scoreAuditableArea,
   setPlanningBasis,
 } from './risk-assessment.actions.ts'
-import {planningBasisFields, mapRiskFactors, validatePlanningBasis, riskScoreFields} from './risk-assessment.fields.ts'
+import {mapRiskFactors, planningBasisFields, riskScoreFields, validatePlanningBasis} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {buildRiskMemo, riskMemo} from './risk-assessment.paper.ts'
-import {findRiskAssessment, loadRiskHeatMap, listRiskOpinions} from './risk-assessment.store.ts'
-import {riskCarryForwardPath, formatRisk, isRiskAssessmentConcluded, unscoredAreasWarning, riskYearPath, riskPath, parseRiskScores} from './risk-assessment.ts'
+import {findRiskAssessment, listRiskOpinions, loadRiskHeatMap} from './risk-assessment.store.ts'
+import {
+  formatRisk,
+  isRiskAssessmentConcluded,
+  parseRiskScores,
+  riskCarryForwardPath,
+  riskPath,
+  riskYearPath,
+  unscoredAreasWarning,
+} from './risk-assessment.ts'
 import {loadRequestedRiskYear, riskForms, riskPanels} from './risk-forms.ts'
 import {findPaperAssessmentDate} from './risk-freeze.ts'
 import {filteredRiskGridPath} from './risk-grid.ts'
-import {type RiskScoringContext, loadRiskScoringContexts} from './risk-grounds.store.ts'
+import {loadRiskScoringContexts, type RiskScoringContext} from './risk-grounds.store.ts'
 
 /** Registers the form in which an auditor scores one auditable area, with the previous scores shown as hints. */
 function opinionRoutes(router: Routes, deps: Deps): void {
@@ -120,7 +128,8 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     async model({unit, year}, {page}, ctx) {
       const t = translatorFor(ctx)
       const assessment = findAuditYearOrEmpty(await listAuditYears(deps.db, unit.id), unit.id, year)
-      const title = isRiskAssessmentConcluded(assessment) || assessment.frozenAt ? null : unscoredAreasWarning(assessment, t)
+      const title =
+        isRiskAssessmentConcluded(assessment) || assessment.frozenAt ? null : unscoredAreasWarning(assessment, t)
       const items = [
         {text: t('risk.grid.title'), href: filteredRiskGridPath(year, {show: 'none'})},
         {text: t('risk.carry.title'), href: `${riskCarryForwardPath}?year=${year}`},
@@ -208,7 +217,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await findRiskAssessment(deps.db, unit.id, year)
   if (assessment) {
     const since = await loadRecordWarningNotes(ctx, deps, 'RiskAssessment', assessment.id)
-    return showIssuedDocument(ctx, deps, riskMemo, assessment.id, {since, drafting: !isRiskAssessmentConcluded(assessment)})
+    return showIssuedDocument(ctx, deps, riskMemo, assessment.id, {
+      since,
+      drafting: !isRiskAssessmentConcluded(assessment),
+    })
   }
   // A year without auditable areas has no assessment record, so its memorandum is shown without editable wording.
   await showDocument(ctx, deps, riskMemo.view, (await buildRiskMemo(deps, deps.db, unit.id, year)).model)

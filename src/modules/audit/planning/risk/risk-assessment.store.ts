@@ -1,9 +1,9 @@
 import {
+  buildNameLookup,
   cached,
   entity,
   insertOrRefuse,
   lockRow,
-  buildNameLookup,
   type Reader,
   readInBatches,
   upsert,
@@ -23,7 +23,11 @@ export const riskAssessments = entity('riskAssessment', {
   unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
 })
 
-export const findRiskAssessment = (db: Reader, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
+export const findRiskAssessment = (
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<RiskAssessmentTable | undefined> =>
   db
     .selectFrom('riskAssessment')
     .selectAll()
@@ -31,7 +35,11 @@ export const findRiskAssessment = (db: Reader, unitId: string, year: number): Pr
     .where('fiscalYear', '=', year)
     .executeTakeFirst()
 
-export const lockRiskAssessment = (db: Writer, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
+export const lockRiskAssessment = (
+  db: Writer,
+  unitId: string,
+  year: number,
+): Promise<RiskAssessmentTable | undefined> =>
   lockRow(
     db,
     db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year),

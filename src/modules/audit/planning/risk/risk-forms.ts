@@ -21,7 +21,9 @@ export async function loadRequestedRiskYear(ctx: Ctx, deps: Deps) {
  * perform `action`.
  */
 export async function loadRiskFormYear<S extends Subject>(ctx: Ctx, deps: Deps, action: Action<S>, subject: S) {
-  const own = ctx.method === 'POST' && {unit: await requireOwnAuditUnit(deps.db, ctx.state.caller.ability, action, subject)}
+  const own = ctx.method === 'POST' && {
+    unit: await requireOwnAuditUnit(deps.db, ctx.state.caller.ability, action, subject),
+  }
   return {...(await loadRequestedRiskYear(ctx, deps)), ...own}
 }
 

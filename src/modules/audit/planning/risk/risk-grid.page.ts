@@ -1,16 +1,22 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import {type FormState, formModel, type PageReader, pageHead, buildPager} from '#web'
+import {buildPager, type FormState, formModel, type PageReader, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
-import {type RiskFactorKey, riskFactorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
+import {type PlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {riskChangeBadge} from './risk-assessment.page.ts'
-import {formatRisk, riskGridPath, isRiskAssessmentConcluded, riskPath, parseRiskScores} from './risk-assessment.ts'
-import {listDisputedFactors, type RiskGridFilter, filteredRiskGridPath, riskGridViews, hashRiskOpinion} from './risk-grid.ts'
+import {formatRisk, isRiskAssessmentConcluded, parseRiskScores, riskGridPath, riskPath} from './risk-assessment.ts'
+import {
+  filteredRiskGridPath,
+  hashRiskOpinion,
+  listDisputedFactors,
+  type RiskGridFilter,
+  riskGridViews,
+} from './risk-grid.ts'
 import type {RiskScoringContext} from './risk-grounds.store.ts'
 
 type GridPageData = {
@@ -30,7 +36,11 @@ type GridPageData = {
 export function riskGridPage(read: GridPageData, formState: FormState, {ability, t}: PageReader) {
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, frozenAt} = assessment
-  const closed = frozenAt ? t('audit.risk.frozen') : isRiskAssessmentConcluded(assessment) ? t('audit.problem.concluded') : null
+  const closed = frozenAt
+    ? t('audit.risk.frozen')
+    : isRiskAssessmentConcluded(assessment)
+      ? t('audit.problem.concluded')
+      : null
   // A rejected submission keeps its inputs and the entered values, even if the year has been closed meanwhile.
   const edits = scorer !== null && (!closed || formState.values !== null)
   const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null
@@ -110,7 +120,9 @@ function buildGridItem(row: RiskScoringContext, read: GridPageData, formState: F
     ...opinions
       .filter((opinion) => opinion !== own)
       .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
-      .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(parseRiskScores(opinion), differs))),
+      .map((opinion) =>
+        rowOf(opinion.accountName, 'colleague', opinion.risk, cells(parseRiskScores(opinion), differs)),
+      ),
     ...(last ? [rowOf(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
     // Suggested scores appear only while editing, because they use today's records, which were not available when a
     // closed year was scored.
@@ -142,8 +154,15 @@ const formatScore = (score: number | null): string => (score === null ? '–' : 
  * Builds the user's own score inputs. A row rejected because of a change in another tab gets the stored scores' hash,
  * so that submitting again overwrites them.
  */
-function buildOwnScoreInputs({thing, suggested}: RiskScoringContext, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
-  const stored: Record<string, unknown> = own ? {...parseRiskScores(own), reason: own.reason, was: hashRiskOpinion(own)} : {}
+function buildOwnScoreInputs(
+  {thing, suggested}: RiskScoringContext,
+  own: RiskOpinionTable | undefined,
+  formState: FormState,
+  t: Translate,
+) {
+  const stored: Record<string, unknown> = own
+    ? {...parseRiskScores(own), reason: own.reason, was: hashRiskOpinion(own)}
+    : {}
   const problems = formState.problems.filter(({field}) => field.startsWith(`${thing.id}.`))
   const field = (key: string) => {
     const name = `${thing.id}.${key}`

@@ -1,22 +1,29 @@
 import {can, type Deps} from '#core'
 import {conflict} from '#lib'
 import {searchText} from '#thai'
-import {type Ctx, type FormState, field, formGroup, parseQueryParams, type Routes, getPageReader} from '#web'
+import {type Ctx, type FormState, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
 import {requiredTickedIds} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {hiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
+import {hiddenFiscalYearField, hiddenYearInput} from '../universe/auditable.fields.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {formatTrackRecord} from '../universe/track-record.ts'
 import {carryRiskScoresForward, saveRiskGrid} from './risk-assessment.actions.ts'
 import {findRiskAssessment, loadYearRiskOpinions} from './risk-assessment.store.ts'
-import {riskCarryForwardPath, formatRisk, riskGridPath, isRiskAssessmentConcluded} from './risk-assessment.ts'
-import {type loadRequestedRiskYear, riskForms, riskPanels, loadRiskFormYear} from './risk-forms.ts'
+import {formatRisk, isRiskAssessmentConcluded, riskCarryForwardPath, riskGridPath} from './risk-assessment.ts'
+import {type loadRequestedRiskYear, loadRiskFormYear, riskForms, riskPanels} from './risk-forms.ts'
 import {riskGridPage} from './risk-grid.page.ts'
-import {listDisputedFactors, type RiskGridFilter, riskGridPageSize, filteredRiskGridPath, parseRiskGridFilter, listSubmittedAreaIds} from './risk-grid.ts'
-import {loadRiskScoringContexts, loadLastScoreLookup} from './risk-grounds.store.ts'
+import {
+  filteredRiskGridPath,
+  listDisputedFactors,
+  listSubmittedAreaIds,
+  parseRiskGridFilter,
+  type RiskGridFilter,
+  riskGridPageSize,
+} from './risk-grid.ts'
+import {loadLastScoreLookup, loadRiskScoringContexts} from './risk-grounds.store.ts'
 
 export function riskGridRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'risk'})('grid', {

@@ -11,7 +11,7 @@ import {withQuery} from '#web'
 import {optionalText, zodProblems} from '#web/fields'
 import type {RiskOpinionTable} from '../../tables.ts'
 import {type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
-import {riskGridPath, parseRiskScores} from './risk-assessment.ts'
+import {parseRiskScores, riskGridPath} from './risk-assessment.ts'
 
 export const riskGridPageSize = 100
 const maxSubmittedRows = 500
@@ -28,7 +28,12 @@ export const riskGridViews = ['all', 'mine', 'none', 'differs'] as const
  */
 export type RiskGridFilter = {show: (typeof riskGridViews)[number]; q: string; thing: string; after: string}
 
-export const parseRiskGridFilter = ({show, q = '', thing = '', after = ''}: Record<string, string>): RiskGridFilter => ({
+export const parseRiskGridFilter = ({
+  show,
+  q = '',
+  thing = '',
+  after = '',
+}: Record<string, string>): RiskGridFilter => ({
   show: riskGridViews.find((each) => each === show) ?? 'all',
   q: q.trim().slice(0, 255),
   thing: idPattern.test(thing) ? thing : '',
@@ -44,10 +49,11 @@ export const filteredRiskGridPath = (year: number, filter: Partial<RiskGridFilte
 type RiskGridPayload = Record<RiskFactorKey, number> & {reason: string | null}
 
 const hashScores = (payload: RiskGridPayload): string =>
-  hash('sha256', JSON.stringify([...riskFactorKeys.map((key) => payload[key]), payload.reason ?? '']), 'base64url').slice(
-    0,
-    16,
-  )
+  hash(
+    'sha256',
+    JSON.stringify([...riskFactorKeys.map((key) => payload[key]), payload.reason ?? '']),
+    'base64url',
+  ).slice(0, 16)
 
 export const hashRiskOpinion = (opinion: RiskOpinionTable | undefined): string =>
   opinion ? hashScores({...parseRiskScores(opinion), reason: opinion.reason}) : ''
@@ -84,7 +90,10 @@ export type ChangedRiskGridRow = {id: string; was: string; mark: string; payload
  * Parses a submitted grid into its changed rows and validation errors.
  * @throws Refusal invalid: too many rows
  */
-export function parseRiskGrid(body: RequestState['body'], scale: number): {rows: ChangedRiskGridRow[]; problems: Problem[]} {
+export function parseRiskGrid(
+  body: RequestState['body'],
+  scale: number,
+): {rows: ChangedRiskGridRow[]; problems: Problem[]} {
   const ids = listSubmittedAreaIds(body)
   if (ids.length > maxSubmittedRows) throw invalidField('', 'risk.problem.tooMany', {most: maxSubmittedRows})
   const schema = rowSchema(scale)

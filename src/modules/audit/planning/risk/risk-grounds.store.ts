@@ -4,13 +4,12 @@ import type {Reader} from '#core'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {listPlanningBases} from '../plan/planning-basis.store.ts'
 import {pickPlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
-import {auditableLineageId, auditableIdentityKey} from '../universe/auditable.ts'
+import {auditableIdentityKey, auditableLineageId} from '../universe/auditable.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import type {AuditableIdentity, TrackRecord} from '../universe/track-record.ts'
 import {loadRiskOpinionsByArea} from './risk-assessment.store.ts'
 import {parseRiskScores} from './risk-assessment.ts'
-import {type SuggestedRiskScores, buildBudgetRanker, suggestRiskScores} from './risk-suggestion.ts'
-
+import {buildBudgetRanker, type SuggestedRiskScores, suggestRiskScores} from './risk-suggestion.ts'
 
 /** The latest score that auditors gave an auditable area. `id` is the area's row in that fiscal year. */
 type LastScore = {id: string; fiscalYear: number; risk: number}
@@ -55,7 +54,11 @@ export type RiskScoringContext = {
 type Year = {unitId: string; fiscalYear: number; scale: number; things: readonly AuditableTable[]}
 
 /** Loads the audit history, last scores and suggested scores of the given areas, with a constant number of queries. */
-export async function loadRiskScoringContexts(db: Reader, year: Year, some: readonly AuditableTable[]): Promise<RiskScoringContext[]> {
+export async function loadRiskScoringContexts(
+  db: Reader,
+  year: Year,
+  some: readonly AuditableTable[],
+): Promise<RiskScoringContext[]> {
   const {unitId, fiscalYear, scale, things} = year
   const trackOf = await readTrackRecords(db, unitId)
   const lastOf = await loadLastScoreLookup(db, unitId, fiscalYear)

@@ -4,7 +4,7 @@
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {addYears} from '#thai'
-import {type Ctx, callout, parseQueryParams, getPageReader} from '#web'
+import {type Ctx, callout, getPageReader, parseQueryParams} from '#web'
 import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
 import {findFirstSharedFreePeriod} from './free-days.ts'
@@ -51,7 +51,10 @@ export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, plac
   const months = {fromDay: monthContaining(fromDay).fromDay, toDay}
   const diary = {
     slots: await listUnitSlots(db, ability, unitId, months),
-    leaves: [...(await listAuditorAbsences(db, team, months)), ...(await listPeriodsAfterDeparture(db, unitId, team, months))],
+    leaves: [
+      ...(await listAuditorAbsences(db, team, months)),
+      ...(await listPeriodsAfterDeparture(db, unitId, team, months)),
+    ],
     calendar: await holidayCalendar(db),
   }
   const days = Math.ceil(personDays / team.length)

@@ -1,11 +1,24 @@
 // Finds the days on which auditors can be scheduled without triggering a warning.
 import {addDays, type Calendar, type Day} from '#thai'
 import {countFreeDaysInMonth, type SlotPlacement} from './slot.ts'
-import {listMonthsInSpan, intersectSpans, type DateSpan, countSpanWorkingDays, listSpanWorkingDays} from './working-time.ts'
+import {
+  countSpanWorkingDays,
+  type DateSpan,
+  intersectSpans,
+  listMonthsInSpan,
+  listSpanWorkingDays,
+} from './working-time.ts'
 
-export type AuditorAvailability = {slots: readonly SlotPlacement[]; leaves: readonly (DateSpan & {officialId: string})[]; calendar: Calendar}
+export type AuditorAvailability = {
+  slots: readonly SlotPlacement[]
+  leaves: readonly (DateSpan & {officialId: string})[]
+  calendar: Calendar
+}
 
-const filterByAuditors = ({slots, leaves, calendar}: AuditorAvailability, officialIds: readonly string[]): AuditorAvailability => ({
+const filterByAuditors = (
+  {slots, leaves, calendar}: AuditorAvailability,
+  officialIds: readonly string[],
+): AuditorAvailability => ({
   slots: slots.filter(({officialId}) => officialIds.includes(officialId)),
   leaves: leaves.filter(({officialId}) => officialIds.includes(officialId)),
   calendar,
@@ -27,10 +40,15 @@ export function listAuditorFreeDays(diary: AuditorAvailability, officialId: stri
 }
 
 /** Merges free days into periods. A period spans weekends and holidays, unless one of the auditors is busy on them. */
-export function mergeFreeDaysIntoPeriods(diary: AuditorAvailability, officialIds: readonly string[], days: readonly Day[]): DateSpan[] {
+export function mergeFreeDaysIntoPeriods(
+  diary: AuditorAvailability,
+  officialIds: readonly string[],
+  days: readonly Day[],
+): DateSpan[] {
   const {slots, leaves, calendar} = filterByAuditors(diary, officialIds)
   const busy = [...slots, ...leaves]
-  const isBridged = (gap: DateSpan) => countSpanWorkingDays(gap, calendar) === 0 && !busy.some((each) => intersectSpans(each, gap))
+  const isBridged = (gap: DateSpan) =>
+    countSpanWorkingDays(gap, calendar) === 0 && !busy.some((each) => intersectSpans(each, gap))
   const runs: DateSpan[] = []
   for (const day of days) {
     const last = runs.at(-1)

@@ -1,10 +1,10 @@
 import {assertUnchanged, can, type Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound, orNotFound} from '#lib'
-import {saveScheduledLeave, removeScheduledLeave} from '#modules/personnel'
+import {removeScheduledLeave, saveScheduledLeave} from '#modules/personnel'
 import type {Day} from '#thai'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
-import {type Absence, isPersonnelLeave, type AuditorAbsenceKind, canSeeAbsenceNote} from './leave.ts'
-import {findAuditorAbsence, auditorAbsences, listAuditorAbsences} from './schedule.store.ts'
+import {type Absence, type AuditorAbsenceKind, canSeeAbsenceNote, isPersonnelLeave} from './leave.ts'
+import {auditorAbsences, findAuditorAbsence, listAuditorAbsences} from './schedule.store.ts'
 import {lockAuditor} from './slot.store.ts'
 
 type Leave = {kind: AuditorAbsenceKind; fromDay: Day; toDay: Day; note: string | null}
@@ -13,7 +13,10 @@ type Leave = {kind: AuditorAbsenceKind; fromDay: Day; toDay: Day; note: string |
  * Records an auditor's absence. Auditors may record their own, and the chief audit executive anyone's.
  * @throws Refusal invalid: the period overlaps another absence
  */
-export async function recordAuditorAbsence(tx: Tx, {officialId, ...leave}: Leave & {officialId: string}): Promise<void> {
+export async function recordAuditorAbsence(
+  tx: Tx,
+  {officialId, ...leave}: Leave & {officialId: string},
+): Promise<void> {
   const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
   if (!auditor) throw invalidField('officialId', 'form.choiceUnknown')
   if (!can(tx.ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
@@ -21,16 +24,27 @@ export async function recordAuditorAbsence(tx: Tx, {officialId, ...leave}: Leave
   await insertAbsence(tx, {id: newId(), officialId, unitId: auditor.unitId}, leave)
 }
 
-async function insertAbsence(tx: Tx, {id, officialId, unitId}: {id: string; officialId: string; unitId: string}, leave: Leave) {
+async function insertAbsence(
+  tx: Tx,
+  {id, officialId, unitId}: {id: string; officialId: string; unitId: string},
+  leave: Leave,
+) {
   const {kind, fromDay, toDay, note} = leave
-  if (isPersonnelLeave(kind)) await saveScheduledLeave(tx, {id, unitId, isThere: false}, {officialId, kind, fromDay, toDay, reason: note})
+  if (isPersonnelLeave(kind))
+    await saveScheduledLeave(tx, {id, unitId, isThere: false}, {officialId, kind, fromDay, toDay, reason: note})
   else await auditorAbsences.add(tx, {officialId, ...leave}, 'leave-recorded', {unitId}, id)
 }
 
 const deleteAbsence = (tx: Tx, row: Absence, unitId: string) =>
-  isPersonnelLeave(row.kind) ? removeScheduledLeave(tx, row.id, unitId) : auditorAbsences.remove(tx, row, 'leave-removed', {unitId})
+  isPersonnelLeave(row.kind)
+    ? removeScheduledLeave(tx, row.id, unitId)
+    : auditorAbsences.remove(tx, row, 'leave-removed', {unitId})
 
-export async function changeAuditorAbsence(tx: Tx, id: string, {version, ...leave}: Leave & {version: number}): Promise<void> {
+export async function changeAuditorAbsence(
+  tx: Tx,
+  id: string,
+  {version, ...leave}: Leave & {version: number},
+): Promise<void> {
   const {row, unitId} = await lockAbsence(tx, id, version)
   const {officialId} = row
   const {kind, fromDay, toDay} = leave
@@ -66,5 +80,6 @@ async function lockAbsence(tx: Tx, id: string, version: number) {
 async function assertNoOverlap(tx: Tx, officialId: string, leave: Leave, except: string | null): Promise<void> {
   await lockAuditor(tx.db, officialId)
   const overlapping = (await listAuditorAbsences(tx.db, [officialId], leave)).find(({id}) => id !== except)
-  if (overlapping) throw invalidField('fromDay', 'schedule.problem.leaveThere', {from: overlapping.fromDay, to: overlapping.toDay})
+  if (overlapping)
+    throw invalidField('fromDay', 'schedule.problem.leaveThere', {from: overlapping.fromDay, to: overlapping.toDay})
 }

@@ -4,10 +4,15 @@ import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {minutesToPersonDays, workingHoursPerDay, type QuarterWorkTotals} from './quarters.ts'
-import {scheduleYearPath, schedulePath} from './slot.ts'
+import {minutesToPersonDays, type QuarterWorkTotals, workingHoursPerDay} from './quarters.ts'
+import {schedulePath, scheduleYearPath} from './slot.ts'
 
-export type QuartersPageData = {year: number; years: readonly number[]; planId: string | null; quarters: readonly QuarterWorkTotals[]}
+export type QuartersPageData = {
+  year: number
+  years: readonly number[]
+  planId: string | null
+  quarters: readonly QuarterWorkTotals[]
+}
 
 /** Planned and actual work by quarter, as a table and as bars. */
 export function quartersPage({year, years, planId, quarters}: QuartersPageData, {ability, today, t}: PageReader) {

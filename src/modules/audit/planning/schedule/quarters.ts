@@ -63,4 +63,5 @@ export function totalWorkByQuarter({items, engagements, hours, fromDay, toDay}: 
 }
 
 /** Recorded minutes as person-days, with one decimal. */
-export const minutesToPersonDays = (minutes: number): number => Math.round((minutes * 10) / (60 * workingHoursPerDay)) / 10
+export const minutesToPersonDays = (minutes: number): number =>
+  Math.round((minutes * 10) / (60 * workingHoursPerDay)) / 10

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {pluckIds, notFound} from '#lib'
+import {notFound, pluckIds} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
@@ -9,7 +9,7 @@ import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import type {ScheduleData} from './schedule.page.ts'
-import {listSchedulableEngagements, listAuditorAbsences} from './schedule.store.ts'
+import {listAuditorAbsences, listSchedulableEngagements} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
 import {fiscalYearSpan} from './working-time.ts'
 
@@ -31,7 +31,10 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleData &
   const {ability, unit, year, span} = await resolveScheduleRequest(ctx, deps)
   const posted = await visibleAuditors(db, ability)
   const storedSlots = await listUnitSlots(db, ability, unit.id, span)
-  const lastDayOf = await loadLastServiceDayLookup(db, [...pluckIds(posted), ...storedSlots.map(({officialId}) => officialId)])
+  const lastDayOf = await loadLastServiceDayLookup(db, [
+    ...pluckIds(posted),
+    ...storedSlots.map(({officialId}) => officialId),
+  ])
   const auditors = posted.filter(({id, unitId}) => !isAfterLastServiceDay(lastDayOf(id, unitId), span.fromDay))
   return {
     unitId: unit.id,

@@ -12,13 +12,20 @@ import {calloutLines} from '../../signer-notes.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {type Absence, leavePath, leavesPath, canSeeAbsenceNote} from './leave.ts'
+import {type Absence, canSeeAbsenceNote, leavePath, leavesPath} from './leave.ts'
 import type {SchedulableEngagement} from './schedule.store.ts'
-import {type AbsenceInMonth, listWeekdayHolidays, type AuditorScheduleMonth, summariseAuditorMonths, type SlotInMonth, yearsWithoutHolidayTable} from './schedule.ts'
+import {
+  type AbsenceInMonth,
+  type AuditorScheduleMonth,
+  listWeekdayHolidays,
+  type SlotInMonth,
+  summariseAuditorMonths,
+  yearsWithoutHolidayTable,
+} from './schedule.ts'
 import {holidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
-import {newSlotPath, scheduleYearPath, schedulePath, slotPath} from './slot.ts'
-import {type MonthSpan, listFiscalYearMonths, type DateSpan, countSpanWorkingDays} from './working-time.ts'
+import {newSlotPath, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
+import {countSpanWorkingDays, type DateSpan, listFiscalYearMonths, type MonthSpan} from './working-time.ts'
 
 export type ScheduleData = {
   unitId: string
@@ -84,7 +91,12 @@ export function schedulePage(read: ScheduleData, reader: PageReader) {
 
 function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today, lang, t}: PageReader) {
   const items = storedSlots
-    .filter((slot) => slot.toDay >= today && !isEngagementOver(slot) && isAfterLastServiceDay(lastDayOf(slot.officialId, unitId), slot.toDay))
+    .filter(
+      (slot) =>
+        slot.toDay >= today &&
+        !isEngagementOver(slot) &&
+        isAfterLastServiceDay(lastDayOf(slot.officialId, unitId), slot.toDay),
+    )
     .map((slot) => ({text: [slot.name, slot.title, formatSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
   return items.length > 0
     ? [{tone: 'attention', title: t('auditHandover.lapsed'), text: t('auditHandover.lapsedText'), items}]

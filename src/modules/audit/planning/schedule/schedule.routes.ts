@@ -1,12 +1,12 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {chiefAuditorName} from '../../chief-auditor.store.ts'
-import {hasDestroyedEngagements, addDestroyedDataNotice} from '../../disposal/gap.store.ts'
+import {addDestroyedDataNotice, hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from '../../fieldwork/engagement/still-open.ts'
 import {requireAuditors} from '../../set-up.ts'
@@ -14,20 +14,26 @@ import {notesForSigner} from '../../signer-notes.ts'
 import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import {changeAuditorAbsence, recordAuditorAbsence, removeAuditorAbsence} from './leave.actions.ts'
-import {type Absence, auditorAbsenceKinds, leavesPath, canSeeAbsenceNote} from './leave.ts'
+import {type Absence, auditorAbsenceKinds, canSeeAbsenceNote, leavesPath} from './leave.ts'
 import {buildScheduleProposalLinks} from './proposal/proposal.offers.ts'
 import {scheduleProposalRoutes} from './proposal/proposal.routes.ts'
 import {quartersPage} from './quarters.page.ts'
 import {totalWorkByQuarter} from './quarters.ts'
-import {resolveScheduleRequest, readSchedule} from './read-schedule.ts'
+import {readSchedule, resolveScheduleRequest} from './read-schedule.ts'
 import {schedulePage, scheduleSheet, scheduleWarnings} from './schedule.page.ts'
 import {scheduleWorkbook} from './schedule.sheet.ts'
-import {listEngagementDates, findAuditorAbsence, sumWorkMinutesByDay, listPlannedWorkload} from './schedule.store.ts'
-import {scheduleCrumbs, auditorChoice, auditorField, preselectSoleAuditor, schedulePeriodFields} from './schedule-forms.ts'
+import {findAuditorAbsence, listEngagementDates, listPlannedWorkload, sumWorkMinutesByDay} from './schedule.store.ts'
+import {
+  auditorChoice,
+  auditorField,
+  preselectSoleAuditor,
+  scheduleCrumbs,
+  schedulePeriodFields,
+} from './schedule-forms.ts'
 import {slotRoutes} from './slot.routes.ts'
-import {scheduleYearPath, schedulePath} from './slot.ts'
+import {schedulePath, scheduleYearPath} from './slot.ts'
 import {buildScheduleTimeline} from './timeline/timeline.page.ts'
-import {slotToTimelineEntry, parseTimelineView} from './timeline/timeline.ts'
+import {parseTimelineView, slotToTimelineEntry} from './timeline/timeline.ts'
 
 const absenceRoute = `${leavesPath}/:leave`
 
@@ -121,7 +127,10 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
   const {t} = reader
   const query = parseQueryParams(ctx)
   const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
-  const page = {...(await addDestroyedDataNotice(schedulePage(read, reader), deps.db, since, t)), ...buildScheduleProposalLinks(read, reader)}
+  const page = {
+    ...(await addDestroyedDataNotice(schedulePage(read, reader), deps.db, since, t)),
+    ...buildScheduleProposalLinks(read, reader),
+  }
   const more = [
     {label: t('schedule.form.leave.title'), href: page.addLeave, icon: 'calendar'},
     {label: t('proposal.anew'), href: page.proposeAnew, icon: 'history'},
@@ -133,7 +142,9 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
     ...page,
     more: more.filter(({href}) => href),
     timeline:
-      query.view === 'table' ? null : buildScheduleTimeline(read, read.slots.map(slotToTimelineEntry), parseTimelineView(query, read.year), reader),
+      query.view === 'table'
+        ? null
+        : buildScheduleTimeline(read, read.slots.map(slotToTimelineEntry), parseTimelineView(query, read.year), reader),
     earlier: await listUnfinishedEarlierAudits(deps.db, read.unitId, {year: read.year}, reader),
     asTimeline: scheduleYearPath(read.year),
   })
@@ -155,6 +166,11 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
     }),
   }
   const reader = getPageReader(ctx, deps)
-  const page = await addDestroyedDataNotice(quartersPage(read, reader), db, {unitId: unit.id, from: span.fromDay}, reader.t)
+  const page = await addDestroyedDataNotice(
+    quartersPage(read, reader),
+    db,
+    {unitId: unit.id, from: span.fromDay},
+    reader.t,
+  )
   show(ctx, deps, 'audit/schedule/comparison', page)
 }

@@ -3,8 +3,8 @@ import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type ScheduleData, listUnscheduledWork} from './schedule.page.ts'
-import {listFiscalYearMonths, personDaysByMonth, type DateSpan} from './working-time.ts'
+import {listUnscheduledWork, type ScheduleData} from './schedule.page.ts'
+import {type DateSpan, listFiscalYearMonths, personDaysByMonth} from './working-time.ts'
 
 export function scheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
   const {unitId, year, auditors, calendar} = read

@@ -2,7 +2,7 @@
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {pluckIds, readJson} from '#lib'
-import {listActiveLeave, isIllness, type LeaveTable, findLeaveById} from '#modules/personnel'
+import {findLeaveById, isIllness, type LeaveTable, listActiveLeave} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
@@ -178,7 +178,17 @@ export const auditorAbsences = withEvents('auditorLeave', {
 })
 
 /** Converts leave from the personnel record to an absence in the schedule. Half a day of leave blocks the whole day. */
-const leaveToAbsence = ({id, officialId, kind, fromDay, toDay, reason, state, version, ...row}: LeaveTable): Absence => ({
+const leaveToAbsence = ({
+  id,
+  officialId,
+  kind,
+  fromDay,
+  toDay,
+  reason,
+  state,
+  version,
+  ...row
+}: LeaveTable): Absence => ({
   ...{id, officialId, fromDay, toDay, version, recordedAt: row.recordedAt, recordedByName: row.recordedByName},
   kind: kind === 'vacation' ? kind : isIllness(kind) ? 'sick' : 'leave',
   note: reason,
@@ -186,7 +196,11 @@ const leaveToAbsence = ({id, officialId, kind, fromDay, toDay, reason, state, ve
 })
 
 /** The absences of these auditors that fall into a period, ordered by first day. */
-export async function listAuditorAbsences(db: Reader, officialIds: readonly string[], {fromDay, toDay}: DateSpan): Promise<Absence[]> {
+export async function listAuditorAbsences(
+  db: Reader,
+  officialIds: readonly string[],
+  {fromDay, toDay}: DateSpan,
+): Promise<Absence[]> {
   if (officialIds.length === 0) return []
   const atWork = await db
     .selectFrom('auditorLeave')
@@ -202,5 +216,7 @@ export async function listAuditorAbsences(db: Reader, officialIds: readonly stri
 
 export async function findAuditorAbsence(db: Reader, id: string): Promise<Absence | undefined> {
   const leave = await findLeaveById(db, id)
-  return leave ? leaveToAbsence(leave) : db.selectFrom('auditorLeave').selectAll().where('id', '=', id).executeTakeFirst()
+  return leave
+    ? leaveToAbsence(leave)
+    : db.selectFrom('auditorLeave').selectAll().where('id', '=', id).executeTakeFirst()
 }

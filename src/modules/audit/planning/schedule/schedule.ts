@@ -2,7 +2,14 @@
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 import type {AuditorLeaveTable} from '../../fieldwork/engagement/tables.ts'
 import type {SlotRow} from './slot.store.ts'
-import {type MonthSpan, intersectSpans, personDaysByMonth, type DateSpan, countSpanWorkingDays, countDistinctWorkingDays} from './working-time.ts'
+import {
+  countDistinctWorkingDays,
+  countSpanWorkingDays,
+  type DateSpan,
+  intersectSpans,
+  type MonthSpan,
+  personDaysByMonth,
+} from './working-time.ts'
 
 export type SlotInMonth = {slot: SlotRow; days: number; span: DateSpan}
 export type AbsenceInMonth = {leave: AuditorLeaveTable; span: DateSpan}

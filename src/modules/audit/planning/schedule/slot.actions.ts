@@ -2,7 +2,7 @@
 
 import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
-import {isAfterLastServiceDay, loadLastServiceDayLookup, assertOfficialStays} from '#modules/personnel'
+import {assertOfficialStays, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
 import {lockOpenEngagement, openPlannedEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
@@ -12,22 +12,29 @@ import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {listAuditorAbsences, listPlannedAuditTimes} from './schedule.store.ts'
-import {lockAuditor, findCoolingOffEnd, engagementSlots, listAuditorSlotsInPeriod, listEngagementSlots, listTeamMembersFrom} from './slot.store.ts'
+import {
+  engagementSlots,
+  findCoolingOffEnd,
+  listAuditorSlotsInPeriod,
+  listEngagementSlots,
+  listTeamMembersFrom,
+  lockAuditor,
+} from './slot.store.ts'
 import {
   type AcceptedSlotWarnings,
-  type SlotContext,
-  shiftTeamSlotDates,
   isSlotOnlyShortened,
-  mergeSlotPeriods,
-  type SlotPlacement,
-  validateSlot,
-  scheduleYearPath,
-  splitSlotPeriod,
-  type SlotWarningKind,
   listSlotWarnings,
+  mergeSlotPeriods,
+  type SlotContext,
+  type SlotPlacement,
+  type SlotWarningKind,
+  scheduleYearPath,
+  shiftTeamSlotDates,
+  splitSlotPeriod,
+  validateSlot,
   withWorkingDays,
 } from './slot.ts'
-import {monthContaining, apportionByWeight} from './working-time.ts'
+import {apportionByWeight, monthContaining} from './working-time.ts'
 
 export const loadSlotAuditorName = async (tx: Tx, {officialId}: Pick<SlotPlacement, 'officialId'>) => ({
   auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
@@ -179,14 +186,24 @@ export async function resolveEngagementToSchedule(tx: Tx, what: string): Promise
  * @returns the path of the schedule that shows the slot
  * @throws Refusal invalid at fields with impossible values, with any `warnings` in its detail
  */
-export const scheduleAuditor = (tx: Tx, {officialId, ...input}: SlotPlacement & Options & {what: string}): Promise<string> =>
-  scheduleTeam(tx, [officialId], input)
+export const scheduleAuditor = (
+  tx: Tx,
+  {officialId, ...input}: SlotPlacement & Options & {what: string},
+): Promise<string> => scheduleTeam(tx, [officialId], input)
 
 /** Schedules several auditors for an engagement or plan item on the same dates, dividing the person-days evenly. */
 export async function scheduleTeam(
   tx: Tx,
   officialIds: readonly string[],
-  {what, accept, reason, unmerged, fromDay, toDay, personDays}: Omit<SlotPlacement, 'officialId'> & Options & {what: string},
+  {
+    what,
+    accept,
+    reason,
+    unmerged,
+    fromDay,
+    toDay,
+    personDays,
+  }: Omit<SlotPlacement, 'officialId'> & Options & {what: string},
 ): Promise<string> {
   const engagement = await lockOpenEngagement(tx, await resolveEngagementToSchedule(tx, what), 'lead', null)
   await assertAuditorsInService(tx, engagement, officialIds, toDay)
@@ -257,7 +274,8 @@ export async function readFollowingSlots(
   const lastDayOf = await loadLastServiceDayLookup(db, team)
   return (await listEngagementSlots(db, id)).filter((row) => {
     const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)
-    const isMember = team.includes(row.officialId) && !isAfterLastServiceDay(lastDayOf(row.officialId, unitId), row.fromDay)
+    const isMember =
+      team.includes(row.officialId) && !isAfterLastServiceDay(lastDayOf(row.officialId, unitId), row.fromDay)
     return row.id !== moved.id && !stays && isMember
   })
 }
@@ -275,7 +293,11 @@ async function listTeamMoves(tx: Tx, engagement: EngagementTable, moved: Engagem
 }
 
 /** Merges the slot that contains `fromDay` with the same auditor's adjacent slots. */
-async function mergeAdjacentSlots(tx: Tx, {id, unitId}: EngagementTable, {officialId, fromDay}: SlotPlacement): Promise<void> {
+async function mergeAdjacentSlots(
+  tx: Tx,
+  {id, unitId}: EngagementTable,
+  {officialId, fromDay}: SlotPlacement,
+): Promise<void> {
   for (const side of [0, -1]) {
     const own = (await listEngagementSlots(tx.db, id)).filter((row) => row.officialId === officialId)
     const at = own.findLastIndex((row) => row.fromDay <= fromDay) + side
@@ -303,13 +325,19 @@ export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Da
   const {engagementId, officialId, reason} = row
   await engagementSlots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
   const after = {...(await loadSlotAuditorName(tx, row)), day: onDay}
-  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {unitId: engagement.unitId, after})
+  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {
+    unitId: engagement.unitId,
+    after,
+  })
   return scheduleYearPath(fiscalYearOf(row.fromDay))
 }
 
 export async function removeSlot(tx: Tx, id: string, version: number): Promise<string> {
   const {row, engagement} = await lockSlot(tx, id, version)
-  await engagementSlots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await loadSlotAuditorName(tx, row)})
+  await engagementSlots.remove(tx, row, 'slot-removed', {
+    unitId: engagement.unitId,
+    before: await loadSlotAuditorName(tx, row),
+  })
   return scheduleYearPath(fiscalYearOf(row.fromDay))
 }
 

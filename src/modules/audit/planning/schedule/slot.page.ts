@@ -5,7 +5,7 @@ import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagemen
 import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import type {SlotRow} from './slot.store.ts'
-import {countDaysLostToHolidays, scheduleYearPath, schedulePath, slotPath} from './slot.ts'
+import {countDaysLostToHolidays, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
 import {countSpanWorkingDays} from './working-time.ts'
 
 /** One slot: the auditor, the days, the reason, and what can be done with it. */
@@ -24,7 +24,10 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
       fact(t('schedule.slot.fromDay'), formatDay(fromDay, lang, 'long')),
       fact(t('schedule.slot.toDay'), formatDay(toDay, lang, 'long')),
       fact(t('schedule.slot.personDays'), t('engagement.fact.days', {count: personDays})),
-      fact(t('schedule.slot.working'), t('schedule.workingDays', {count: countSpanWorkingDays({fromDay, toDay}, calendar)})),
+      fact(
+        t('schedule.slot.working'),
+        t('schedule.workingDays', {count: countSpanWorkingDays({fromDay, toDay}, calendar)}),
+      ),
       ...(reason === null ? [] : [fact(t('schedule.slot.reason'), reason)]),
     ],
     move: may ? `${slotPath(id)}/edit` : null,

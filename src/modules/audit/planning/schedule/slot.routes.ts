@@ -4,25 +4,25 @@ import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  redirectAfterChange,
   type FormModel,
   type FormState,
   field,
   formGroup,
+  getPageReader,
   type Input,
   idParam,
   parseQueryParams,
   type Routes,
-  getPageReader,
+  redirectAfterChange,
   show,
   translatorFor,
   wantsJson,
 } from '#web'
-import {optionalTickedValues, choices, optionalText, problemAt, requiredText} from '#web/fields'
+import {choices, optionalText, optionalTickedValues, problemAt, requiredText} from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
 import {isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
-import {isRescheduleLetterDue, rescheduleLetterPath} from '../../fieldwork/engagement/new-days.paper.ts'
+import {isRescheduleLetterDue, rescheduleLetterPath} from '../../fieldwork/engagement/reschedule-letter.paper.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {requireAuditors} from '../../set-up.ts'
 import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
@@ -31,13 +31,28 @@ import {plansPath} from '../plan/annual-audit-plan.ts'
 import {loadTeamSlotFormValues} from './first-free.ts'
 import {buildSchedulableOptions} from './placeable.ts'
 import {listSchedulableEngagements} from './schedule.store.ts'
-import {scheduleCrumbs, auditorChoice, auditorField, schedulePeriodFields} from './schedule-forms.ts'
-import {resolveEngagementToSchedule, moveSlot, scheduleTeam, readFollowingSlots, removeSlot, splitSlot} from './slot.actions.ts'
+import {auditorChoice, auditorField, scheduleCrumbs, schedulePeriodFields} from './schedule-forms.ts'
+import {
+  moveSlot,
+  readFollowingSlots,
+  removeSlot,
+  resolveEngagementToSchedule,
+  scheduleTeam,
+  splitSlot,
+} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {endAfterMove, maxSlotPersonDays, scheduleYearPath, schedulePath, slotPath, type SlotWarning, slotWarningKinds} from './slot.ts'
-import {timelineViewPath, parseTimelineView} from './timeline/timeline.ts'
-import {leavesMemberWithoutSlot, changeSlotsWithUndo, undoSlotChange} from './undo.actions.ts'
+import {
+  endAfterMove,
+  maxSlotPersonDays,
+  type SlotWarning,
+  schedulePath,
+  scheduleYearPath,
+  slotPath,
+  slotWarningKinds,
+} from './slot.ts'
+import {parseTimelineView, timelineViewPath} from './timeline/timeline.ts'
+import {changeSlotsWithUndo, leavesMemberWithoutSlot, undoSlotChange} from './undo.actions.ts'
 import {type SlotUndoData, scheduleUndoPath, slotUndoJsonSchema} from './undo.ts'
 import {countSpanDays} from './working-time.ts'
 
@@ -71,7 +86,10 @@ const teamFields = {
     {kind: 'checkboxes', label: 'schedule.slot.auditor'},
     optionalTickedValues().refine((ids) => ids.length > 0, 'form.choiceRequired'),
   ),
-  personDays: field.integer(1, maxSlotPersonDays, {label: 'schedule.slot.personDays', help: 'schedule.slot.teamDaysHelp'}),
+  personDays: field.integer(1, maxSlotPersonDays, {
+    label: 'schedule.slot.personDays',
+    help: 'schedule.slot.teamDaysHelp',
+  }),
 }
 
 function validateSlotDays({
@@ -92,10 +110,12 @@ function validateSlotDays({
  * Builds a checkbox for accepting each type of warning, and the reason field. Both are hidden if there are no warnings.
  */
 function warningWidgets({detail}: FormState, t: Translate) {
-  const options = [...Map.groupBy((detail.warnings ?? []) as SlotWarning[], ({kind}) => kind)].map(([kind, warnings]) => ({
-    value: kind,
-    label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
-  }))
+  const options = [...Map.groupBy((detail.warnings ?? []) as SlotWarning[], ({kind}) => kind)].map(
+    ([kind, warnings]) => ({
+      value: kind,
+      label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
+    }),
+  )
   if (options.length === 0) return {accept: null, reason: null}
   return {accept: {options}, reason: typeof detail.recordedReason === 'string' ? {initial: detail.recordedReason} : {}}
 }
@@ -131,7 +151,9 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
 type SlotSaveResult = {location: string; undo: SlotUndoData; letter: string | null; messageKey?: string}
 
 async function findRescheduleLetterPath(tx: Tx, engagementId: string): Promise<string | null> {
-  return (await isRescheduleLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) ? rescheduleLetterPath(engagementId) : null
+  return (await isRescheduleLetterDue(tx.db, await engagements.locked(tx, engagementId, null)))
+    ? rescheduleLetterPath(engagementId)
+    : null
 }
 
 /**
@@ -182,8 +204,14 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     check: validateSlotDays,
     async run(tx, _, {officialId, ...input}): Promise<SlotSaveResult> {
       const id = await resolveEngagementToSchedule(tx, input.what)
-      const undo = await changeSlotsWithUndo(tx, id, () => scheduleTeam(tx, officialId, {...input, what: `engagement.${id}`}))
-      return {location: scheduleYearPath(fiscalYearOf(input.fromDay)), undo, letter: await findRescheduleLetterPath(tx, id)}
+      const undo = await changeSlotsWithUndo(tx, id, () =>
+        scheduleTeam(tx, officialId, {...input, what: `engagement.${id}`}),
+      )
+      return {
+        location: scheduleYearPath(fiscalYearOf(input.fromDay)),
+        undo,
+        letter: await findRescheduleLetterPath(tx, id),
+      }
     },
     ...slotFormResponse('schedule.said.placed', true),
   })
@@ -250,7 +278,11 @@ function changeRoutes(router: Routes, deps: Deps): void {
       const undo = await changeSlotsWithUndo(tx, engagementId, () => moveSlot(tx, id, {...input, toDay, version}))
       const letter = await findRescheduleLetterPath(tx, engagementId)
       // A form that was sent from the view of a month leads back to that month.
-      return {location: letter ?? timelineViewPath(parseTimelineView(parseQueryParams(ctx), fiscalYearOf(input.fromDay))), undo, letter}
+      return {
+        location: letter ?? timelineViewPath(parseTimelineView(parseQueryParams(ctx), fiscalYearOf(input.fromDay))),
+        undo,
+        letter,
+      }
     },
     ...slotFormResponse('schedule.said.moved'),
   })

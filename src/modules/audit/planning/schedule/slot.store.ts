@@ -62,7 +62,12 @@ export async function visibleSlot(db: Reader, ability: Ability, id: string): Pro
 }
 
 /** Lists an auditor's slots in a period, including slots of cancelled engagements. */
-export async function listAuditorCalendarSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
+export async function listAuditorCalendarSlots(
+  db: Reader,
+  ability: Ability,
+  officialId: string,
+  days: {from: Day; to: Day},
+) {
   const rows = await db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')

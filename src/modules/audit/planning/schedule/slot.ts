@@ -5,17 +5,17 @@ import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthO
 import {problemAt} from '#web/fields'
 import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
 import {
-  enclosingSpan,
-  countSpanDays,
-  type MonthSpan,
-  listMonthsInSpan,
-  intersectSpans,
-  personDaysByMonth,
-  type DateSpan,
   apportionByWeight,
-  countSpanWorkingDays,
   countDistinctWorkingDays,
+  countSpanDays,
+  countSpanWorkingDays,
+  type DateSpan,
+  enclosingSpan,
+  intersectSpans,
+  listMonthsInSpan,
   listSpanWorkingDays,
+  type MonthSpan,
+  personDaysByMonth,
 } from './working-time.ts'
 
 export const schedulePath = '/audit/schedule'
@@ -30,7 +30,14 @@ export const maxSlotPersonDays = 400
  * The types of scheduling warning. The user must accept each, with one reason for all. Their texts are the messages
  * `schedule.warning.<kind>`.
  */
-export const slotWarningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths', 'afterLastDay'] as const
+export const slotWarningKinds = [
+  'leave',
+  'engagement',
+  'tooManyDays',
+  'capacity',
+  'outsideMonths',
+  'afterLastDay',
+] as const
 export type SlotWarningKind = (typeof slotWarningKinds)[number]
 export type SlotWarning = {kind: SlotWarningKind; message: Message}
 
@@ -154,15 +161,26 @@ export function endAfterMove(slot: SlotPlacement, fromDay: Day, calendar: Calend
  * Calculates the new dates of a team member's slot when another slot moves from `before` to `after`. A slot with the
  * same old dates gets the same new dates. Any other slot shifts by the same number of working days.
  */
-export function shiftTeamSlotDates(slot: SlotPlacement, before: DateSpan, after: DateSpan, calendar: Calendar): DateSpan {
+export function shiftTeamSlotDates(
+  slot: SlotPlacement,
+  before: DateSpan,
+  after: DateSpan,
+  calendar: Calendar,
+): DateSpan {
   if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= countSpanDays(after))
     return {fromDay: after.fromDay, toDay: after.toDay}
   const all = enclosingSpan([slot, before, after])!
   const margin = 2 * countSpanDays(all) + 30
-  const days = listSpanWorkingDays({fromDay: addDays(all.fromDay, -margin), toDay: addDays(all.toDay, margin)}, calendar)
+  const days = listSpanWorkingDays(
+    {fromDay: addDays(all.fromDay, -margin), toDay: addDays(all.toDay, margin)},
+    calendar,
+  )
   const placeOf = ({fromDay}: DateSpan) => days.findIndex((day) => day >= fromDay)
   const first = placeOf(slot) + placeOf(after) - placeOf(before)
-  return {fromDay: days[first]!, toDay: days[first + Math.max(slot.personDays, countSpanWorkingDays(slot, calendar)) - 1]!}
+  return {
+    fromDay: days[first]!,
+    toDay: days[first + Math.max(slot.personDays, countSpanWorkingDays(slot, calendar)) - 1]!,
+  }
 }
 
 /**

@@ -3,10 +3,15 @@ import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {lockOpenEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
-import {loadSlotAuditorName, validateSlotPlacements, assertAuditorsNotBarred, assertAuditorsInService} from './slot.actions.ts'
+import {
+  assertAuditorsInService,
+  assertAuditorsNotBarred,
+  loadSlotAuditorName,
+  validateSlotPlacements,
+} from './slot.actions.ts'
 import {engagementSlots, listEngagementSlots} from './slot.store.ts'
 import {slotWarningKinds} from './slot.ts'
-import {isSameSlotPlacement, type SlotUndoData, buildSlotUndoData} from './undo.ts'
+import {buildSlotUndoData, isSameSlotPlacement, type SlotUndoData} from './undo.ts'
 
 const thai = translator('th')
 
@@ -14,7 +19,11 @@ const thai = translator('th')
  * Locks the engagement and runs a change to its slots.
  * @returns the data needed to undo the change
  */
-export async function changeSlotsWithUndo(tx: Tx, engagementId: string, change: () => Promise<unknown>): Promise<SlotUndoData> {
+export async function changeSlotsWithUndo(
+  tx: Tx,
+  engagementId: string,
+  change: () => Promise<unknown>,
+): Promise<SlotUndoData> {
   await lockOpenEngagement(tx, engagementId, 'lead', null)
   const before = await listEngagementSlots(tx.db, engagementId)
   await change()
@@ -37,7 +46,8 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
     return {row: unmatched.splice(at, 1)[0], previous}
   })
   const restored = steps.flatMap(({row, previous}) => (previous ? [{row, previous}] : []))
-  for (const {previous} of restored) await assertAuditorsInService(tx, engagement, [previous.officialId], previous.toDay)
+  for (const {previous} of restored)
+    await assertAuditorsInService(tx, engagement, [previous.officialId], previous.toDay)
   const reason = thai('timeline.undoReason')
   const checked = await validateSlotPlacements(
     tx,
@@ -48,11 +58,17 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
   )
   const event = {unitId: engagement.unitId, reason}
   for (const {row, previous} of steps)
-    if (row && !previous) await engagementSlots.remove(tx, row, 'slot-removed', {...event, before: await loadSlotAuditorName(tx, row)})
+    if (row && !previous)
+      await engagementSlots.remove(tx, row, 'slot-removed', {...event, before: await loadSlotAuditorName(tx, row)})
   for (const [at, {row, previous}] of restored.entries()) {
     const slot = {...checked[at]!, reason: previous.reason ?? checked[at]!.reason}
     const after = await loadSlotAuditorName(tx, slot)
-    if (row) await engagementSlots.change(tx, row, slot, 'slot-moved', {...event, before: await loadSlotAuditorName(tx, row), after})
+    if (row)
+      await engagementSlots.change(tx, row, slot, 'slot-moved', {
+        ...event,
+        before: await loadSlotAuditorName(tx, row),
+        after,
+      })
     else await engagementSlots.add(tx, {engagementId, ...slot}, 'slot-placed', {...event, after})
   }
   for (const {previous} of restored) {

@@ -50,13 +50,22 @@ export const slotUndoJsonSchema = z
 export const isSameSlotPlacement = (a: SlotPlacement, b: SlotPlacement): boolean =>
   a.officialId === b.officialId && a.fromDay === b.fromDay && a.toDay === b.toDay && a.personDays === b.personDays
 
-const toPlacement = ({officialId, fromDay, toDay, personDays}: SlotPlacement) => ({officialId, fromDay, toDay, personDays})
+const toPlacement = ({officialId, fromDay, toDay, personDays}: SlotPlacement) => ({
+  officialId,
+  fromDay,
+  toDay,
+  personDays,
+})
 
 /**
  * Builds undo data by comparing an engagement's slots before and after a change, which may have moved a whole team or
  * merged slots.
  */
-export function buildSlotUndoData(engagementId: string, before: EngagementSlotTable[], after: EngagementSlotTable[]): SlotUndoData {
+export function buildSlotUndoData(
+  engagementId: string,
+  before: EngagementSlotTable[],
+  after: EngagementSlotTable[],
+): SlotUndoData {
   const changes = [...new Set([...before, ...after].map(({id}) => id))].flatMap((id) => {
     const old = before.find((row) => row.id === id)
     const saved = after.find((row) => row.id === id)

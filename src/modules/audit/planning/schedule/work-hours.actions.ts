@@ -43,7 +43,8 @@ async function validateWorkHours(
     !(await isTeamMember(tx.db, engagement.id, officialId, day))
   )
     addProblem('workedOn', 'programme.problem.notOnTeamThen')
-  if ((await sumMinutesWorkedOn(tx.db, officialId, day)) + hours > 24 * 60) addProblem('hours', 'programme.problem.overDay')
+  if ((await sumMinutesWorkedOn(tx.db, officialId, day)) + hours > 24 * 60)
+    addProblem('hours', 'programme.problem.overDay')
   return problems
 }
 

@@ -30,7 +30,10 @@ function parseQuarterHours(text: string): number | null {
 export const hoursFields = {
   officialId: field.custom({kind: 'select'}, optionalText(26)),
   workedOn: field.actDay(),
-  hours: field.custom({kind: 'text', help: 'programme.hours.field.hoursHelp', width: 'short', max: 8}, quarterHoursSchema()),
+  hours: field.custom(
+    {kind: 'text', help: 'programme.hours.field.hoursHelp', width: 'short', max: 8},
+    quarterHoursSchema(),
+  ),
   what: field.text(240),
 }
 export type HoursInput = Input<typeof hoursFields>

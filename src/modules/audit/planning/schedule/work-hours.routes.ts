@@ -1,14 +1,14 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, type PersonalReader, pageHead, type Routes, getPageReader, show} from '#web'
+import {type Ctx, field, formGroup, getPageReader, type PersonalReader, pageHead, type Routes, show} from '#web'
 import {
-  crumbsToEngagement,
   assertCanWorkOnEngagement,
-  loadRequestedEngagement,
+  canWorkOnEngagement,
+  crumbsToEngagement,
   type EngagementWithFile,
   loadEngagementWithFile,
-  canWorkOnEngagement,
-} from '../../fieldwork/programme/programme-reading.ts'
+  loadRequestedEngagement,
+} from '../../fieldwork/programme/programme-loaders.ts'
 import {hoursWithdrawal, recordHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
 import {formatHours, formatWorkDays, hoursPath, isHoursEntryRemovable, totalWorkByAuditor} from './work-hours.ts'

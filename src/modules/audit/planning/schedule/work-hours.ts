@@ -15,7 +15,8 @@ const removableDays = 30
 export const formatHours = (minutes: number): string => String(minutes / 60)
 
 /** Formats minutes as person-days with one decimal. */
-export const formatWorkDays = (minutes: number): string => String(Math.round((minutes / minutesPerWorkingDay) * 10) / 10)
+export const formatWorkDays = (minutes: number): string =>
+  String(Math.round((minutes / minutesPerWorkingDay) * 10) / 10)
 
 export const isHoursEntryRemovable = (workedOn: Day, today: Day): boolean => workedOn >= addDays(today, -removableDays)
 

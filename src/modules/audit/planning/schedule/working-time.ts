@@ -56,7 +56,8 @@ export function listSpanWorkingDays({fromDay, toDay}: DateSpan, calendar: Calend
   return days
 }
 
-export const countSpanWorkingDays = (span: DateSpan, calendar: Calendar): number => listSpanWorkingDays(span, calendar).length
+export const countSpanWorkingDays = (span: DateSpan, calendar: Calendar): number =>
+  listSpanWorkingDays(span, calendar).length
 
 /** The working days in any of these periods, each counted once. */
 export function countDistinctWorkingDays(spans: readonly DateSpan[], calendar: Calendar): number {

@@ -2,21 +2,21 @@
 // its own statement, which scans one index in list order and reads only the displayed columns.
 import {
   type Ability,
-  runConcatenatedQuery,
-  forceIndexHint,
+  buildConcatenatedQuery,
+  type ConcatenatedColumns,
   cached,
   cachedConcatenatedQuery,
+  canOnMatchingRows,
+  forceIndexHint,
   isDatabaseServer,
   likePattern,
   type Reader,
   rawQuery,
-  canOnMatchingRows,
-  type ConcatenatedColumns,
-  buildConcatenatedQuery,
+  runConcatenatedQuery,
 } from '#core'
 import {listSpellingVariants} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
-import type {UniverseFilter, UniverseCursor} from './auditable.ts'
+import type {UniverseCursor, UniverseFilter} from './auditable.ts'
 
 export const universePageSize = 50
 /** Rows are counted up to this number. Beyond it, the page says 'more than'. */
@@ -123,7 +123,8 @@ const readPermittedRows = async <R>(
   scan: IndexScan<R>,
   {unitId, conditions}: AuditableListQuery,
   limit: number,
-): Promise<R[]> => (canOnMatchingRows(ability, 'read', 'Auditable', {unitId}) ? readRows(db, scan, conditions, limit) : [])
+): Promise<R[]> =>
+  canOnMatchingRows(ability, 'read', 'Auditable', {unitId}) ? readRows(db, scan, conditions, limit) : []
 
 function readRows<R>(
   db: Reader,
@@ -135,7 +136,11 @@ function readRows<R>(
   const query = cachedConcatenatedQuery(`${name}|${isDatabaseServer(db)}|${limit}|${where}`, () => {
     const along = `auditable${forceIndexHint(db, index)} where ${where}`
     const order = shows.order.map((column) => `${column}${direction}`).join(', ')
-    return buildConcatenatedQuery(db, shows, (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`)
+    return buildConcatenatedQuery(
+      db,
+      shows,
+      (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`,
+    )
   })
   return runConcatenatedQuery(db, query, valuesOf(conditions))
 }
@@ -165,7 +170,9 @@ export async function listAuditables(
   {from, limit}: PageRequest<UniverseCursor>,
 ): Promise<ListedAuditable[]> {
   if (!canOnMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return []
-  return from ? readRows(db, listScan, withCursor(listQuery, from).conditions, limit) : firstPage(db, listQuery.conditions, limit)
+  return from
+    ? readRows(db, listScan, withCursor(listQuery, from).conditions, limit)
+    : firstPage(db, listQuery.conditions, limit)
 }
 
 /** Lists a page of auditable areas with all the columns of the workbook export, ordered by agency and name. */
@@ -184,7 +191,13 @@ export function rankAuditables(
   {from, limit}: PageRequest<{risk: number; id: string}>,
 ): Promise<RankedAuditable[]> {
   const beyond: Condition[] = from ? [['risk <= ? and (risk < ? or id < ?)', from.risk, from.risk, from.id]] : []
-  return readPermittedRows(db, ability, rankingScan, {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]}, limit)
+  return readPermittedRows(
+    db,
+    ability,
+    rankingScan,
+    {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]},
+    limit,
+  )
 }
 
 /** Counts the matching auditable areas, stopping at `maxCount`. */

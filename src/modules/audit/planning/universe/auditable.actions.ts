@@ -10,9 +10,14 @@ import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import type {PlanningBasis} from '../plan/planning-basis.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import type {AuditableInput} from './auditable.fields.ts'
-import {auditables, listYearAuditables, deleteScoresAndOmissions, isAuditablePlanned} from './auditable.store.ts'
+import {auditables, deleteScoresAndOmissions, isAuditablePlanned, listYearAuditables} from './auditable.store.ts'
 import {listOfficeDutyGroups} from './office-duties.ts'
-import {listAuditsAtAreaAgency, isAuditableReferenced, auditAreaLinks, listAuditAreaLinks} from './track-record.store.ts'
+import {
+  auditAreaLinks,
+  isAuditableReferenced,
+  listAuditAreaLinks,
+  listAuditsAtAreaAgency,
+} from './track-record.store.ts'
 import {listUncopiedAuditables} from './universe-import.store.ts'
 
 /**
@@ -44,7 +49,11 @@ const isWithinRemit = (source: string | null, {sources}: PlanningBasis): boolean
   source === null || sources.some((each) => each === source)
 
 /** Builds the row of a new auditable area, without a risk score. */
-export const buildNewAuditableRow = (unitId: string, year: number, columns: ReturnType<typeof buildAuditableColumns>): NewRow<'auditable'> => ({
+export const buildNewAuditableRow = (
+  unitId: string,
+  year: number,
+  columns: ReturnType<typeof buildAuditableColumns>,
+): NewRow<'auditable'> => ({
   unitId,
   fiscalYear: year,
   ...columns,
@@ -60,7 +69,11 @@ async function requireOpenAgency(tx: Tx, id: string): Promise<Agency> {
 
 export async function addAuditable(tx: Tx, unitId: string, year: number, input: AuditableInput): Promise<string> {
   const basis = await requireEditableUniverseYear(tx, unitId, year)
-  const row = buildNewAuditableRow(unitId, year, buildAuditableColumns(input, await requireOpenAgency(tx, input.agencyId), basis))
+  const row = buildNewAuditableRow(
+    unitId,
+    year,
+    buildAuditableColumns(input, await requireOpenAgency(tx, input.agencyId), basis),
+  )
   const id = await auditables.add(tx, 'draft', row)
   await recountAuditYear(tx.db, unitId, year)
   return id
@@ -163,7 +176,13 @@ export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys
   if (chosen.length === 0) throw invalidField(groups[0]?.key ?? '', 'audit.problem.duty')
   const rows = chosen
     .filter(({there}) => !there)
-    .map(({agency, name}) => buildNewAuditableRow(unitId, year, buildAuditableColumns({...officeDutyDefaults, agencyId: agency.id, name}, agency, basis)))
+    .map(({agency, name}) =>
+      buildNewAuditableRow(
+        unitId,
+        year,
+        buildAuditableColumns({...officeDutyDefaults, agencyId: agency.id, name}, agency, basis),
+      ),
+    )
   if (rows.length === 0) return 0
   await auditables.addAll(tx, rows)
   await recountAuditYear(tx.db, unitId, year)
@@ -183,7 +202,9 @@ export async function linkAuditsToArea(tx: Tx, id: string, {engagements, was}: {
   )
   const offered = new Set((await listAuditsAtAreaAgency(tx.db, auditable, [])).map((audit) => audit.id))
   if (fresh.some((each) => !offered.has(each))) throw invalidField('engagements', 'form.choiceUnknown')
-  const removedLinks = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
+  const removedLinks = there.filter(
+    ({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId),
+  )
   const event = {subjectId: id, unitId: auditable.unitId}
   for (const engagementId of fresh) await auditAreaLinks.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
   for (const link of removedLinks) await auditAreaLinks.remove(tx, link, 'audit-untied', event)

@@ -3,9 +3,19 @@ import {notFound} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, parseFields, parseQueryParams, type Routes, getPageReader, show, translatorFor, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  field,
+  getPageReader,
+  parseFields,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
 import {optionalTickedValues} from '#web/fields'
-import {listAuditableAgencies, agenciesById, agencyOptions} from '../../agencies.ts'
+import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {findDraftPlanId} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
@@ -22,34 +32,43 @@ import {
   copyUniverseFromLastYear,
   linkAuditsToArea,
 } from './auditable.actions.ts'
-import {auditableFields, validateAuditableBudget, hiddenYearInput, hiddenFiscalYearField} from './auditable.fields.ts'
+import {auditableFields, hiddenFiscalYearField, hiddenYearInput, validateAuditableBudget} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
-import {type AuditableRow, listYearAuditables, listAuditableInOtherYears} from './auditable.store.ts'
+import {type AuditableRow, listAuditableInOtherYears, listYearAuditables} from './auditable.store.ts'
 import {
   auditablePath,
-  readUniverseFilter,
   parseUniverseCursor,
+  readUniverseFilter,
   type UniverseCursor,
-  universeYearPath,
   universePath,
+  universeYearPath,
 } from './auditable.ts'
 import {
   auditablesToExport,
-  countAuditables,
   buildAuditableListQuery,
+  countAuditables,
   listAuditables,
   maxCountedAuditables,
   universePageSize,
 } from './auditable-list.store.ts'
-import {type OfficeDutyGroup, officeDutyGroupKeys, listOfficeDutyGroups} from './office-duties.ts'
+import {listOfficeDutyGroups, type OfficeDutyGroup, officeDutyGroupKeys} from './office-duties.ts'
 import {formatAuditTiming} from './track-record.page.ts'
-import {listAuditsAtAreaAgency, readTrackRecords, listAuditAreaLinks} from './track-record.store.ts'
+import {listAuditAreaLinks, listAuditsAtAreaAgency, readTrackRecords} from './track-record.store.ts'
 import {universeFilters, universePage} from './universe.page.ts'
-import {assertUniverseNotFrozen, auditableForms, loadRequestedAuditable, type UniverseYear, universeYearForms} from './universe-forms.ts'
+import {
+  assertUniverseNotFrozen,
+  auditableForms,
+  loadRequestedAuditable,
+  type UniverseYear,
+  universeYearForms,
+} from './universe-forms.ts'
 import {hasUncopiedAuditables} from './universe-import.store.ts'
 import {universeSheet} from './universe-workbook.ts'
 
-const dutiesField = field.custom({kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true}, optionalTickedValues())
+const dutiesField = field.custom(
+  {kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true},
+  optionalTickedValues(),
+)
 
 /** Builds the checkboxes for one group's duties. Duties already in the audit universe are ticked and read-only. */
 const dutyGroupWidget = ({agency, duties}: OfficeDutyGroup, t: Translate) => ({
@@ -71,7 +90,10 @@ function officeDutyRoutes(router: Routes, deps: Deps): void {
     requireOpen: (year) => assertUniverseNotFrozen(deps, year),
     fields: {...hiddenFiscalYearField, ...Object.fromEntries(officeDutyGroupKeys.map((key) => [key, dutiesField]))},
     async widgets({unitId, fiscalYear}, t) {
-      const groups = listOfficeDutyGroups(await listAuditableAgencies(deps.db), await listYearAuditables(deps.db, unitId, fiscalYear))
+      const groups = listOfficeDutyGroups(
+        await listAuditableAgencies(deps.db),
+        await listYearAuditables(deps.db, unitId, fiscalYear),
+      )
       const widgets = new Map(groups.map((group) => [group.key, dutyGroupWidget(group, t)]))
       return Object.fromEntries(officeDutyGroupKeys.map((key) => [key, widgets.get(key) ?? null]))
     },
@@ -258,22 +280,30 @@ function formRoutes(router: Routes, deps: Deps): void {
 
 function trackRecordRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
-  const listLinkedIds = async (auditable: AuditableRow) => (await listAuditAreaLinks(db, auditable)).map(({engagementId}) => engagementId)
+  const listLinkedIds = async (auditable: AuditableRow) =>
+    (await listAuditAreaLinks(db, auditable)).map(({engagementId}) => engagementId)
   async function offeredFor(auditable: AuditableRow) {
     const linkedIds = await listLinkedIds(auditable)
     const counted = (await readTrackRecords(db, auditable.unitId))(auditable).audits.map(({id}) => id)
-    return (await listAuditsAtAreaAgency(db, auditable, linkedIds)).filter(({id}) => linkedIds.includes(id) || !counted.includes(id))
+    return (await listAuditsAtAreaAgency(db, auditable, linkedIds)).filter(
+      ({id}) => linkedIds.includes(id) || !counted.includes(id),
+    )
   }
   auditableForms(router, deps)('track.tie', {
     path: `${auditableRoute}/audits`,
     fields: {
-      engagements: field.custom({kind: 'checkboxes', label: 'track.tie.engagements', optional: true}, optionalTickedValues()),
+      engagements: field.custom(
+        {kind: 'checkboxes', label: 'track.tie.engagements', optional: true},
+        optionalTickedValues(),
+      ),
       was: field.hidden(optionalTickedValues()),
     },
     async widgets(auditable, t) {
       const offered = await offeredFor(auditable)
       return {
-        engagements: {options: offered.map((audit) => ({value: audit.id, label: audit.title, help: formatAuditTiming(audit, t)}))},
+        engagements: {
+          options: offered.map((audit) => ({value: audit.id, label: audit.title, help: formatAuditTiming(audit, t)})),
+        },
       }
     },
     async values(auditable) {

@@ -3,7 +3,7 @@ import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {fiscalYearEndSql} from '#modules/personnel'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {auditablePath, auditableLineageId} from './auditable.ts'
+import {auditableLineageId, auditablePath} from './auditable.ts'
 
 /** The auditable areas. Code that adds, changes or removes an area must also update the counts of its year. */
 export const auditables = entity('auditable', {
@@ -70,7 +70,12 @@ export const listYearAuditables = (db: Reader, unitId: string, year: number): Pr
     .execute()
 
 /** Returns those of `ids` (at most a few hundred) that are auditable areas of the unit's fiscal year. */
-export async function filterYearAuditableIds(db: Reader, unitId: string, year: number, ids: string[]): Promise<Set<string>> {
+export async function filterYearAuditableIds(
+  db: Reader,
+  unitId: string,
+  year: number,
+  ids: string[],
+): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const ofYear = db.selectFrom('auditable').select('id').where('unitId', '=', unitId).where('fiscalYear', '=', year)
   return new Set((await ofYear.where('id', 'in', ids).execute()).map(({id}) => id))

@@ -82,7 +82,8 @@ export const universeFilterParams = (filter: UniverseFilter, without?: keyof Uni
 /** A paging cursor in the list of auditable areas. */
 export type UniverseCursor = {sortKey: string; id: string}
 
-export const encodeUniverseCursor = ({sortKey, id}: UniverseCursor): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
+export const encodeUniverseCursor = ({sortKey, id}: UniverseCursor): string =>
+  Buffer.from(`${id}${sortKey}`).toString('base64url')
 
 export function parseUniverseCursor(query: Query): UniverseCursor | null {
   const text = Buffer.from(firstQueryValue(query.after), 'base64url').toString('latin1')

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import type {TrackRecordAudit, ExternalFindingSummary, TrackRecord} from './track-record.ts'
+import type {ExternalFindingSummary, TrackRecord, TrackRecordAudit} from './track-record.ts'
 
 export const formatAuditTiming = ({fiscalYear, auditedOn}: Omit<TrackRecordAudit, 'open'>, t: Translate): string =>
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`

@@ -3,10 +3,20 @@ import {awaitAll, cached, inBatches, type Reader, withEvents} from '#core'
 import {openFindingStates} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditableLineageId} from './auditable.ts'
-import {type AuditableIdentity, type TrackRecordSources, type TrackRecordLookup, buildTrackRecordLookup} from './track-record.ts'
+import {
+  type AuditableIdentity,
+  buildTrackRecordLookup,
+  type TrackRecordLookup,
+  type TrackRecordSources,
+} from './track-record.ts'
 
 /** Manual links between an auditable area and an engagement that audited it, where no plan item provides the link. */
-export const auditAreaLinks = withEvents('auditTie', {subject: 'Auditable', of: 'auditableId', event: 'audit.auditable', own: []})
+export const auditAreaLinks = withEvents('auditTie', {
+  subject: 'Auditable',
+  of: 'auditableId',
+  event: 'audit.auditable',
+  own: [],
+})
 
 /**
  * Builds a query for the unit's engagements that count as audits, which excludes consulting and cancelled engagements.
@@ -101,7 +111,10 @@ export const listAuditAreaLinks = (db: Reader, auditable: AuditableTable) =>
     .innerJoin('auditable', 'auditable.id', 'auditTie.auditableId')
     .selectAll('auditTie')
     .where((where) =>
-      where.or([where('auditable.id', '=', auditableLineageId(auditable)), where('originId', '=', auditableLineageId(auditable))]),
+      where.or([
+        where('auditable.id', '=', auditableLineageId(auditable)),
+        where('originId', '=', auditableLineageId(auditable)),
+      ]),
     )
     .execute()
 

@@ -4,7 +4,7 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
-import {auditableLineageId, auditableIdentityKey} from './auditable.ts'
+import {auditableIdentityKey, auditableLineageId} from './auditable.ts'
 
 export type AuditableIdentity = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
 type TrackedArea = AuditableIdentity & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
@@ -67,7 +67,8 @@ export function buildTrackRecordLookup({audits, others, kin}: TrackRecordSources
 
 const laterOf = (one: Day | null, other: Day | null) => (one === null || (other !== null && other > one) ? other : one)
 
-export const sumExternalFindingAmounts = (found: readonly ExternalFindingSummary[]): number => found.reduce((sum, {money}) => sum + money, 0)
+export const sumExternalFindingAmounts = (found: readonly ExternalFindingSummary[]): number =>
+  found.reduce((sum, {money}) => sum + money, 0)
 
 const othersText = (key: string, found: readonly ExternalFindingSummary[], t: Translate): string => {
   const count = found.length
@@ -76,7 +77,10 @@ const othersText = (key: string, found: readonly ExternalFindingSummary[], t: Tr
 }
 
 /** Summarises an area's audit history in one line for a table row. */
-export function formatTrackRecord({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
+export function formatTrackRecord(
+  {lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord,
+  t: Translate,
+): string {
   const isMoreAtAgency = othersAtAgency.some(({id}) => !others.some((each) => each.id === id))
   return [
     lastAuditedOn === null ? t('audit.auditable.never') : t('track.auditedOn', {day: lastAuditedOn}),

@@ -1,8 +1,8 @@
 import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound, readJson} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {unitDirectory, toImportUnits, unitVocabularies} from '#modules/personnel'
-import {type ImportParameters, deleteUploadedFile, type ImportHandler, type UploadReference} from '#services/imports'
+import {toImportUnits, unitDirectory, unitVocabularies} from '#modules/personnel'
+import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {agenciesById} from '../../agencies.ts'
 import {recountAuditYear} from '../../audit-year.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
@@ -18,7 +18,7 @@ import {
   updateUniverseImport,
   visibleUniverseImport,
 } from './universe-import.store.ts'
-import {parseUniverseTable, type UniverseImportRow, buildUniverseTableForm} from './universe-reading.ts'
+import {buildUniverseTableForm, parseUniverseTable, type UniverseImportRow} from './universe-reading.ts'
 
 /** Builds an import event. The event belongs to the audit unit, because the import record is temporary. */
 const buildImportEvent = (verb: string, {unitId}: UniverseImportTable) => ({
@@ -44,7 +44,11 @@ const maxPreviewBytes = 12 * 1024 * 1024
  * Builds the definition of the spreadsheet import for the audit universe.
  * @throws Refusal forbidden
  */
-export async function buildUniverseImport({db}: Deps, {ability}: Caller, {year}: ImportParameters): Promise<ImportHandler> {
+export async function buildUniverseImport(
+  {db}: Deps,
+  {ability}: Caller,
+  {year}: ImportParameters,
+): Promise<ImportHandler> {
   const {id: unitId} = await requireOwnAuditUnit(db, ability, 'draft', 'Auditable')
   const units = toImportUnits((await unitDirectory(db)).values(), () => true)
   return {
@@ -67,7 +71,9 @@ type UploadedTable = UploadReference & {unitId: string; year: number}
 async function saveImport(tx: Tx, {id, name, again, unitId, year}: UploadedTable, table: ParsedTable): Promise<void> {
   const before = again ? await lockPendingImport(tx, id) : null
   await requireEditableUniverseYear(tx, unitId, year)
-  const known = new Map((await listYearAuditables(tx.db, unitId, year)).map((each) => [auditableIdentityKey(each), each]))
+  const known = new Map(
+    (await listYearAuditables(tx.db, unitId, year)).map((each) => [auditableIdentityKey(each), each]),
+  )
   const rows = parseUniverseTable(table, await agenciesById(tx.db), known)
   const content = JSON.stringify(rows)
   if (Buffer.byteLength(content) > maxPreviewBytes) throw fileTooLarge()
@@ -87,7 +93,8 @@ async function saveImport(tx: Tx, {id, name, again, unitId, year}: UploadedTable
   tx.record({...buildImportEvent('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
 }
 
-const fileTooLarge = () => invalidField('file', 'audit.import.tooMuch', {most: maxUniverseImportRows.toLocaleString('en')})
+const fileTooLarge = () =>
+  invalidField('file', 'audit.import.tooMuch', {most: maxUniverseImportRows.toLocaleString('en')})
 
 async function lockPendingImport(tx: Tx, id: string): Promise<UniverseImportTable> {
   const seen = await visibleUniverseImport(tx.db, tx.ability, id)

@@ -1,15 +1,27 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {formatColumnProblem, buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField, parsePreviewVersion} from '#services/imports'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  findUploadedTable,
+  formatColumnProblem,
+  parsePreviewVersion,
+  tableUploadField,
+} from '#services/imports'
 import {type Ctx, confirmButton, formGroup, idParam, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import type {UniverseImportTable} from '../../tables.ts'
-import {hiddenYearInput, hiddenFiscalYearField} from './auditable.fields.ts'
-import {universeYearPath, universePath} from './auditable.ts'
+import {hiddenFiscalYearField, hiddenYearInput} from './auditable.fields.ts'
+import {universePath, universeYearPath} from './auditable.ts'
 import {maxUniverseImportRows, universeColumns} from './universe-columns.ts'
-import {universeCrumbs, requestedUniverseYear} from './universe-forms.ts'
-import {applyUniverseImport, countUniverseImportOutcomes, discardUniverseImport, parseUniverseImportRows} from './universe-import.actions.ts'
+import {requestedUniverseYear, universeCrumbs} from './universe-forms.ts'
+import {
+  applyUniverseImport,
+  countUniverseImportOutcomes,
+  discardUniverseImport,
+  parseUniverseImportRows,
+} from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
 
 const path = `${universePath}/import`

@@ -36,7 +36,6 @@ export const updateUniverseImport = (
 export const deleteUniverseImport = (db: Writer, id: string) =>
   db.deleteFrom('universeImport').where('id', '=', id).execute()
 
-
 /**
  * Lists the previous year's auditable areas that have not been copied to or entered in this year, except those of
  * closed agencies.

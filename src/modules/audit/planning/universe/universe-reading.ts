@@ -1,15 +1,28 @@
 // Parses a spreadsheet of the audit universe: the accepted values of its columns, and the outcome of each row.
 
 import {translator} from '#core'
-import {cleanCell, decodeRowPosition, type ParsedTable, type TableForm, type TableRow, type Vocabulary, buildVocabulary} from '#lib/tables'
+import {
+  buildVocabulary,
+  cleanCell,
+  decodeRowPosition,
+  type ParsedTable,
+  type TableForm,
+  type TableRow,
+  type Vocabulary,
+} from '#lib/tables'
 import {type ColumnProblem, collectColumnProblems, differingFields, noteExistingRow} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableInput, auditableFields, validateAuditableBudget} from './auditable.fields.ts'
-import {auditableKinds, auditableIdentityKey} from './auditable.ts'
-import {followedUpFindingsColumn, maxUniverseImportRows, type UniverseField, universeColumns} from './universe-columns.ts'
+import {auditableIdentityKey, auditableKinds} from './auditable.ts'
+import {
+  followedUpFindingsColumn,
+  maxUniverseImportRows,
+  type UniverseField,
+  universeColumns,
+} from './universe-columns.ts'
 
 const columnsRead = [...universeColumns, followedUpFindingsColumn]
 
@@ -82,9 +95,16 @@ export function parseUniverseTable(
     const payload = {...decodeRowPosition(row.place, reading.sheets), name: cleanCell(written.name), agency}
     const amounts = {budget: readAmount(row, 'budget'), disbursed: readAmount(row, 'disbursed')}
     const {data, error} = auditableRow.safeParse({...values, ...amounts})
-    const problems = collectColumnProblems(row, columnsRead, error ? zodProblems(error) : seen.has(auditableIdentityKey(data)) ? [duplicateRowProblem] : [])
+    const problems = collectColumnProblems(
+      row,
+      columnsRead,
+      error ? zodProblems(error) : seen.has(auditableIdentityKey(data)) ? [duplicateRowProblem] : [],
+    )
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
-    const input = {...data, openFindings: data.openFindings && countUntrackedFindings(data.openFindings, values.followed)}
+    const input = {
+      ...data,
+      openFindings: data.openFindings && countUntrackedFindings(data.openFindings, values.followed),
+    }
     seen.add(auditableIdentityKey(input))
     const stored = known.get(auditableIdentityKey(input))
     if (stored)

@@ -4,7 +4,7 @@ import type {Ability, Translate} from '#core'
 import {createObjectCache} from '#lib'
 import {formatBaht, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, buildTranslatedOptions, buildPager, withQuery} from '#web'
+import {buildPager, buildTranslatedOptions, confirmButton, withQuery} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -13,9 +13,9 @@ import {
   auditableKinds,
   auditablePath,
   encodeUniverseCursor,
-  universeFilterParams,
   riskLevels,
   type UniverseFilter,
+  universeFilterParams,
   universePath,
 } from './auditable.ts'
 import {type ListedAuditable, maxCountedAuditables, universePageSize} from './auditable-list.store.ts'
@@ -192,7 +192,11 @@ export function universeFilters(filter: UniverseFilter, agencies: Agency[], t: T
   }
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
-    {name: 'kind', label: 'audit.auditable.kindLabel', options: buildTranslatedOptions(auditableKinds, 'audit.auditable.kind', t)},
+    {
+      name: 'kind',
+      label: 'audit.auditable.kindLabel',
+      options: buildTranslatedOptions(auditableKinds, 'audit.auditable.kind', t),
+    },
     {name: 'source', label: 'audit.sourceLabel', options: buildTranslatedOptions(budgetSources, 'audit.source', t)},
     {name: 'level', label: 'audit.risk.level', options: buildTranslatedOptions(riskLevels, 'audit.level', t)},
   ]

@@ -1,7 +1,14 @@
 // The live pages for the anti-corruption plan, the integrity plan, and their reports.
-import type {LivePageBlock, LivePage, LivePageRequest} from '#services/live-pages'
+import type {LivePage, LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
-import {type IntegrityMeasure, listIntegrityMeasures, type MeasurePlanType, formatItaScore, findItaResult, itaScoreParts} from './measure.ts'
+import {
+  findItaResult,
+  formatItaScore,
+  type IntegrityMeasure,
+  itaScoreParts,
+  listIntegrityMeasures,
+  type MeasurePlanType,
+} from './measure.ts'
 
 const listPlanMeasures = async ({db, provinceId, fiscalYear}: LivePageRequest, plan: MeasurePlanType) =>
   (await listIntegrityMeasures(db, provinceId, fiscalYear)).filter((measure) => measure.plan === plan)
@@ -18,7 +25,13 @@ async function buildPlanBlocks(context: LivePageRequest, plan: MeasurePlanType):
       text: t('measure.live.plan', {count: rows.length, budget: total(rows, 'budget')}),
       table: {
         head: ['title', 'goal', 'owner', 'dueOn', 'budget'].map((name) => t(`measure.field.${name}`)),
-        rows: rows.map(({title, goal, owner, dueOn, budget}) => [title, goal, owner, formatShortDate(dueOn), formatBaht(budget)]),
+        rows: rows.map(({title, goal, owner, dueOn, budget}) => [
+          title,
+          goal,
+          owner,
+          formatShortDate(dueOn),
+          formatBaht(budget),
+        ]),
       },
     },
   ]

@@ -3,15 +3,15 @@ import {type Day, fiscalYearOf} from '#thai'
 import {fact} from '#web'
 import {dutiesPath} from '../../duty.ts'
 import {
-  type IntegrityMeasure,
-  measurePath,
-  yearMeasuresPath,
-  measuresPath,
-  measurePlanTypes,
   formatItaScore,
+  type IntegrityMeasure,
   type ItaResult,
-  itaScoreParts,
   itaResultPath,
+  itaScoreParts,
+  measurePath,
+  measurePlanTypes,
+  measuresPath,
+  yearMeasuresPath,
 } from './measure.ts'
 
 export const integrityMeasureCrumbs = (year: number, t: Translate) => [
@@ -29,7 +29,13 @@ function measureBadge({doneOn, dueOn}: IntegrityMeasure, today: Day, t: Translat
 export const itaResultFacts = (result: ItaResult, t: Translate) =>
   itaScoreParts.map((part) => fact(t(`measure.field.${part}`), formatItaScore(result[part])))
 
-type MeasurePageData = {year: number; rows: IntegrityMeasure[]; result: ItaResult | undefined; mayKeep: boolean; today: Day}
+type MeasurePageData = {
+  year: number
+  rows: IntegrityMeasure[]
+  result: ItaResult | undefined
+  mayKeep: boolean
+  today: Day
+}
 
 export function measuresPage({year, rows, result, mayKeep, today}: MeasurePageData, t: Translate) {
   const now = fiscalYearOf(today)

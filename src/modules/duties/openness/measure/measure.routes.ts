@@ -6,38 +6,37 @@ import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} fr
 import {
   type Ctx,
   confirmButton,
-  loadEarlierWorkCard,
   field,
   formGroup,
+  getPageReader,
   type Input,
   loadById,
+  loadEarlierWorkCard,
   parseQueryParams,
   type Routes,
-  getPageReader,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
 import {optionalBaht, problemAt, requiredText} from '#web/fields'
-import {validateRemovalReason, removalFields} from '../../forms.ts'
+import {removalFields, validateRemovalReason} from '../../forms.ts'
 import {recordItaResult, removeItaResult} from './measure.actions.ts'
 import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
 import {
-  type IntegrityMeasure,
-  measurePath,
-  integrityMeasureSubject,
-  integrityMeasureEntity,
-  listIntegrityMeasures,
-  yearMeasuresPath,
-  listEarlierUnreportedMeasures,
-  measuresPath,
-  measurePlanTypes,
-  formatItaScore,
   findItaResult,
-  itaScoreParts,
+  formatItaScore,
+  type IntegrityMeasure,
+  integrityMeasureEntity,
+  integrityMeasureSubject,
   itaResultPath,
+  itaScoreParts,
+  listEarlierUnreportedMeasures,
+  listIntegrityMeasures,
+  measurePath,
+  measurePlanTypes,
+  measuresPath,
+  yearMeasuresPath,
 } from './measure.ts'
-
 
 const measureFields = {
   plan: field.radios(measurePlanTypes, 'measure.plan'),
@@ -110,7 +109,8 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     fields: {...resultFields, ...removalFields},
     widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
     check: validateRemovalReason,
-    values: ({row}) => (row ? {...row, ...Object.fromEntries(itaScoreParts.map((it) => [it, formatItaScore(row[it])]))} : {}),
+    values: ({row}) =>
+      row ? {...row, ...Object.fromEntries(itaScoreParts.map((it) => [it, formatItaScore(row[it])]))} : {},
     version: ({row}) => row?.version ?? 0,
     run: (tx, {unitId, year, row}, {remove, reason, ...input}, {version}) =>
       remove && reason && row
@@ -195,7 +195,10 @@ async function requireMeasure(ctx: Ctx, {db}: Deps): Promise<IntegrityMeasure> {
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, year} = await requireMeasureYear(ctx, deps, 'read')
-  const [rows, result] = await Promise.all([listIntegrityMeasures(deps.db, unitId, year), findItaResult(deps.db, unitId, year - 1)])
+  const [rows, result] = await Promise.all([
+    listIntegrityMeasures(deps.db, unitId, year),
+    findItaResult(deps.db, unitId, year - 1),
+  ])
   const canEdit = can(ctx.state.caller.ability, 'edit', integrityMeasureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
   const reader = getPageReader(ctx, deps)

@@ -1,12 +1,12 @@
 // A year's anti-corruption measures, and the integrity measures that respond to the previous year's ITA result.
 import {
   type Ability,
+  buildNameLookup,
   type Caller,
   cachedQuery,
   canSome,
   type Deps,
   entity,
-  buildNameLookup,
   type Reader,
   type SqlCondition,
   translator,
@@ -111,7 +111,12 @@ export const listIntegrityMeasures = (db: Reader, unitId: string, year: number) 
 
 /** Measures of earlier years whose result was never written down. */
 export const listEarlierUnreportedMeasures = (db: Reader, ability: Ability, year: number) =>
-  integrityMeasureEntity.all(db, ability).where('fiscalYear', '<', year).where('result', 'is', null).orderBy('id').execute()
+  integrityMeasureEntity
+    .all(db, ability)
+    .where('fiscalYear', '<', year)
+    .where('result', 'is', null)
+    .orderBy('id')
+    .execute()
 
 export const findItaResult = (db: Reader, unitId: string, year: number) =>
   db.selectFrom('itaResult').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year).executeTakeFirst()

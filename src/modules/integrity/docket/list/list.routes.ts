@@ -2,22 +2,22 @@ import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {arrangeList, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
-import {type Ctx, formModel, pageHead, buildPager, parseQueryParams, type Routes, translatorFor} from '#web'
+import {buildPager, type Ctx, formModel, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {docketStateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
-import {docketTabs, canListDockets, canEnterComplaint} from '../tabs.ts'
-import {formatAccusedNames, formatDocketCategory, docketListSource} from './list.source.ts'
+import {canEnterComplaint, canListDockets, docketTabs} from '../tabs.ts'
+import {docketListSource, formatAccusedNames, formatDocketCategory} from './list.source.ts'
 import {type DocketListResult, listDocketsOnPage} from './list.store.ts'
 import {
-  docketPageSize,
-  serialiseDocketListQuery,
   type DocketListName,
   type DocketListQuery,
-  docketListPath,
-  docketStateFilters,
-  docketListPaths,
-  parseDocketListQuery,
   defaultDocketStateFilter,
+  docketListPath,
+  docketListPaths,
+  docketPageSize,
+  docketStateFilters,
+  parseDocketListQuery,
+  serialiseDocketListQuery,
 } from './list.ts'
 
 const yearsOffered = 12
@@ -57,7 +57,13 @@ function buildEmptyState(params: DocketListQuery, t: Translate) {
     : {why: t('dockets.notFound', {q: params.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
 }
 
-function docketsPage({rows, more}: DocketListResult, params: DocketListQuery, ability: Ability, today: Day, t: Translate) {
+function docketsPage(
+  {rows, more}: DocketListResult,
+  params: DocketListQuery,
+  ability: Ability,
+  today: Day,
+  t: Translate,
+) {
   const {list, q, state, after} = params
   const title = t(`docket.${list}`)
   const last = rows.at(-1)
@@ -65,7 +71,9 @@ function docketsPage({rows, more}: DocketListResult, params: DocketListQuery, ab
   return {
     ...pageHead(title),
     lead: t(`dockets.lead.${state}`, {what: t(`dockets.what.${list}`)}),
-    add: canEnterComplaint(ability) ? {complaint: `${complaintsPath}/new`, grievance: '/integrity/grievances/new'} : null,
+    add: canEnterComplaint(ability)
+      ? {complaint: `${complaintsPath}/new`, grievance: '/integrity/grievances/new'}
+      : null,
     ...docketTabs(ability, docketListPaths[list], t),
     search: {
       action: docketListPaths[list],

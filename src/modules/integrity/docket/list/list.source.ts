@@ -2,7 +2,7 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {docketStates} from '../docket.ts'
-import {listAllMatchingDockets, type DocketListResult} from './list.store.ts'
+import {type DocketListResult, listAllMatchingDockets} from './list.store.ts'
 import type {DocketListQuery} from './list.ts'
 
 type Row = DocketListResult['rows'][number]
@@ -13,7 +13,12 @@ export const formatAccusedNames = ({accused, against}: Row): string | null =>
 export const formatDocketCategory = ({kind, category}: Row, t: Translate): string =>
   t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`)
 
-export const docketListSource = (db: Reader, ability: Ability, query: DocketListQuery, t: Translate): ListSource<Row> => ({
+export const docketListSource = (
+  db: Reader,
+  ability: Ability,
+  query: DocketListQuery,
+  t: Translate,
+): ListSource<Row> => ({
   columns: [
     {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
     {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},

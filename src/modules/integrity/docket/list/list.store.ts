@@ -3,7 +3,7 @@ import {type Ability, cachedQuery, likePattern, type Reader, withoutIndex} from 
 import {createObjectCache} from '#lib'
 import {fiscalYearEnd, fiscalYearStart, listSpellingVariants} from '#thai'
 import {docketAccessCondition} from '../access.store.ts'
-import {docketPageSize, type DocketListQuery} from './list.ts'
+import {type DocketListQuery, docketPageSize} from './list.ts'
 
 type Values = Record<string, string | undefined>
 
@@ -88,6 +88,12 @@ export async function listDocketsOnPage(db: Reader, ability: Ability, query: Doc
 
 /** Lists all dockets that match the filters, without pagination. */
 export const listAllMatchingDockets = (db: Reader, ability: Ability, query: DocketListQuery) =>
-  buildDocketListQuery(db, ability, query, buildDocketQueryValues({...query, after: null}), Number.MAX_SAFE_INTEGER).execute()
+  buildDocketListQuery(
+    db,
+    ability,
+    query,
+    buildDocketQueryValues({...query, after: null}),
+    Number.MAX_SAFE_INTEGER,
+  ).execute()
 
 export type DocketListResult = Awaited<ReturnType<typeof listDocketsOnPage>>

@@ -2,7 +2,7 @@
 
 import {cleanText, type Day, isDay} from '#thai'
 import {withQuery} from '#web'
-import {disciplinaryCasesPath, complaintsPath} from '../docket.ts'
+import {complaintsPath, disciplinaryCasesPath} from '../docket.ts'
 
 export const docketListPaths = {complaints: complaintsPath, cases: disciplinaryCasesPath} as const
 export type DocketListName = keyof typeof docketListPaths
@@ -21,7 +21,8 @@ export type DocketListQuery = {
 }
 
 /** Returns the default status filter: open dockets, or all dockets when the user searches or selects a year. */
-export const defaultDocketStateFilter = ({q, year}: Pick<DocketListQuery, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
+export const defaultDocketStateFilter = ({q, year}: Pick<DocketListQuery, 'q' | 'year'>) =>
+  q === '' && year === null ? 'open' : 'all'
 
 /** Parses the query parameters of a docket list, ignoring invalid values. */
 export function parseDocketListQuery(list: DocketListName, query: Record<string, string>): DocketListQuery {
@@ -45,4 +46,5 @@ export function serialiseDocketListQuery({q, year, state, after}: DocketListQuer
   return Object.entries(fields).filter(([, value]) => value !== '')
 }
 
-export const docketListPath = (params: DocketListQuery): string => withQuery(docketListPaths[params.list], serialiseDocketListQuery(params))
+export const docketListPath = (params: DocketListQuery): string =>
+  withQuery(docketListPaths[params.list], serialiseDocketListQuery(params))

@@ -2,19 +2,19 @@
 
 import {conflict, pluckIds} from '#lib'
 import {administrations, levelsByPositionType, personnelTypes} from '#modules/personnel'
-import {nameWithoutTitle, isSameFullName} from '#thai'
+import {isSameFullName, nameWithoutTitle} from '#thai'
 import {plainOptions} from '#web'
 import {withdrawSteps} from '../../correction/correction.actions.ts'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {addAccused} from '../docket.actions.ts'
 import {accusedRows} from '../docket.store.ts'
-import type {Dossier, DocketStep} from '../dossier.ts'
+import type {DocketStep, Dossier} from '../dossier.ts'
 import {accountOfOfficial} from '../guard.store.ts'
 import {refreshDocketState} from '../lock.ts'
 import {listKnownMinistries} from './people.store.ts'
 import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
-import {officialLookupContext, assertDocketStillStaffed} from './whom.ts'
+import {assertDocketStillStaffed, officialLookupContext} from './person-choice.ts'
 
 export const canChangeAccused = ({docket}: Pick<Dossier, 'docket'>) =>
   docket.kind === 'complaint' && docket.closedOn === null
@@ -23,7 +23,9 @@ function requireOpen(at: DocketStepContext): void {
   if (!canChangeAccused(at)) throw conflict('dockets.problem.ended')
 }
 
-const ranks = Object.entries(levelsByPositionType).flatMap(([type, levels]) => levels.map((level) => `${type} ${level}`))
+const ranks = Object.entries(levelsByPositionType).flatMap(([type, levels]) =>
+  levels.map((level) => `${type} ${level}`),
+)
 
 export const addAccusedForm = definePeopleForm({
   name: 'accusation',

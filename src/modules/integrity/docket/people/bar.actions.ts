@@ -11,7 +11,13 @@ import {addDocketBar, refreshDocketAccess} from '../guard.ts'
 import {raiseDocketAlert} from '../oversight.ts'
 import type {PersonReference} from '../tables.ts'
 import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
-import {buildPersonChoiceFields, listPotentialDocketReaders, refreshAccessAndAssertStaffed, resolveChosenPerson, validateChosenPerson} from './whom.ts'
+import {
+  buildPersonChoiceFields,
+  listPotentialDocketReaders,
+  refreshAccessAndAssertStaffed,
+  resolveChosenPerson,
+  validateChosenPerson,
+} from './person-choice.ts'
 
 const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
 
@@ -21,14 +27,17 @@ export const addBarForm = definePeopleForm({
   by: 'assign',
   asks: async (at) => ({
     ...(await buildPersonChoiceFields(at, ['hr-officer'], await listPotentialDocketReaders(at))),
-    why: ask.singleChoice(ask.translatedChoices('docket.why', ['named', 'kin', 'recused']), {label: 'docket.field.why'}),
+    why: ask.singleChoice(ask.translatedChoices('docket.why', ['named', 'kin', 'recused']), {
+      label: 'docket.field.why',
+    }),
     reason: reason(),
   }),
   problems: (at, input) =>
     validateChosenPerson(
       at,
       input,
-      (person, field) => isBarredFromDocket(at, person) && docketFormProblem(field, 'barredAlready', {name: person.name}),
+      (person, field) =>
+        isBarredFromDocket(at, person) && docketFormProblem(field, 'barredAlready', {name: person.name}),
     ),
   async act(tx, at, {why, reason, ...input}) {
     await addDocketBar(tx, at.docket, (await resolveChosenPerson(at, input)) as PersonReference, why, reason)
@@ -61,7 +70,9 @@ export const liftBarForm = definePeopleForm({
     const {id, unitId} = at.docket
     if (isAccused(at, bar)) throw conflict('dockets.problem.isAccused')
     if (bar.liftedReason !== null) throw conflict('dockets.problem.liftedAlready')
-    for (const each of at.bars.filter((other) => other.liftedReason === null && (other === bar || isSameDocketPerson(other, bar))))
+    for (const each of at.bars.filter(
+      (other) => other.liftedReason === null && (other === bar || isSameDocketPerson(other, bar)),
+    ))
       await docketBars.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
     await raiseDocketAlert(tx, at, {key: 'dockets.alert.lifted', values: {name: bar.name}, concerns: bar.accountId})
     await refreshDocketAccess(tx, id)

@@ -7,28 +7,28 @@ import {noteLateEntry, restoreLatestPaperEntry} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {describeFilingTimeliness, checkFilingTimeliness} from '../../appeal/appeal.ts'
+import {checkFilingTimeliness, describeFilingTimeliness} from '../../appeal/appeal.ts'
 import {retractDocketSteps} from '../../correction/correction.actions.ts'
-import {syncInquiryMembers} from '../../inquiry/follow.ts'
+import {syncInquiryMembers} from '../../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../../inquiry/members.ts'
 import {findDocketStepKind} from '../../kinds.ts'
 import {disciplineParameters} from '../../law.ts'
 import {listRecordStartDates} from '../../records-begin.store.ts'
 import * as ask from '../../step/ask.ts'
-import {isDocketOrderStep, validateDocketOrderNumber, registerOrderNumber} from '../../step/order-number.ts'
+import {getLatestStepDate} from '../../step/backdating.ts'
+import {isDocketOrderStep, registerOrderNumber, validateDocketOrderNumber} from '../../step/order-number.ts'
 import {applyStepEffects} from '../../step/step.actions.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {buildStepContext, writeStep} from '../../step/step-write.ts'
-import {getLatestStepDate} from '../../step/true-day.ts'
-import {dockets, listDocketStepRows, docketSteps} from '../docket.store.ts'
-import {complaintCategories, docketSubject, docketStepSubject} from '../docket.ts'
+import {docketSteps, dockets, listDocketStepRows} from '../docket.store.ts'
+import {complaintCategories, docketStepSubject, docketSubject} from '../docket.ts'
 import type {DocketStep, StepSummary} from '../dossier.ts'
 import {refreshDocketAccess} from '../guard.ts'
 import {lockDocket, refreshDocketState} from '../lock.ts'
 import {raiseDocketAlert} from '../oversight.ts'
-import type {DocketTable, DocketStepTable} from '../tables.ts'
+import type {DocketStepTable, DocketTable} from '../tables.ts'
 import {definePeopleForm, docketFormProblem} from './people.ts'
-import {refreshAccessAndAssertStaffed} from './whom.ts'
+import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
 /**
  * Finds the step recorded on receipt, with its earlier date: when the centre received the complaint, or when a
@@ -84,7 +84,14 @@ function buildCorrectionFields(at: DocketStepContext): ask.StepQuestions {
  * The step types that do not limit a corrected receipt date, because they may predate the complaint or carry its
  * receipt date.
  */
-const stepsIgnoredForReceiptDate = ['note', 'taken-over', 'grievance-filed', 'accused-moved', 'accused-left', 'accused-died']
+const stepsIgnoredForReceiptDate = [
+  'note',
+  'taken-over',
+  'grievance-filed',
+  'accused-moved',
+  'accused-left',
+  'accused-died',
+]
 
 /**
  * The form that corrects a docket's title, category and receipt details. The previous values go into the case diary,
@@ -121,7 +128,9 @@ export const docketCorrectionForm = definePeopleForm({
     if (columns.receivedOn) await alertEarlierReceipt(tx, at, columns.receivedOn)
     if (columns.receivedOn || originOn) await redateOriginStep(tx, at, {...stored, ...changes})
     const summary = Object.entries(stored).flatMap(([name, was]) =>
-      name in changes ? {label: `dockets.correction.${name}Was`, value: buildCorrectionFields(at)[name]?.say(was) ?? '-'} : [],
+      name in changes
+        ? {label: `dockets.correction.${name}Was`, value: buildCorrectionFields(at)[name]?.say(was) ?? '-'}
+        : [],
     )
     await writeStep(tx, at, {kind: 'note', details: {}, words: String(input.reason), said: summary})
     await refreshAccessAndAssertStaffed(tx, at)
@@ -134,7 +143,10 @@ export const docketCorrectionForm = definePeopleForm({
  */
 async function alertEarlierReceipt(tx: Tx, at: DocketStepContext, to: Day): Promise<void> {
   const from = at.docket.receivedOn
-  const starts = [...(await listRecordStartDates(tx.db, tx.today)), await readSetting(tx.db, 'records.complaints', tx.today)]
+  const starts = [
+    ...(await listRecordStartDates(tx.db, tx.today)),
+    await readSetting(tx.db, 'records.complaints', tx.today),
+  ]
   if (to < from && starts.some((start) => to < start))
     await raiseDocketAlert(tx, at, {key: 'dockets.alert.receiptMoved', values: {from, to}})
 }
@@ -145,15 +157,18 @@ async function redateOriginStep(tx: Tx, at: DocketStepContext, {receivedOn, orig
   const {step, label} = origin
   const {dueOn} = await loadRuleDeadlines(at.deps, tx.db, {filing: disciplineParameters.grievanceDays.rule})
   const timely =
-    step.kind === 'grievance-filed' && checkFilingTimeliness(dueOn('filing', {causeKnownOn: day, filedOn: receivedOn}), receivedOn)
+    step.kind === 'grievance-filed' &&
+    checkFilingTimeliness(dueOn('filing', {causeKnownOn: day, filedOn: receivedOn}), receivedOn)
   const details = {...step.details, ...(timely ? {causeKnownOn: day, late: undefined, ...timely} : {centreOn: day})}
-  const fresh = [{label, value: {key: 'docket.day', values: {day}}}, ...(timely ? describeFilingTimeliness(timely) : [])]
+  const fresh = [
+    {label, value: {key: 'docket.day', values: {day}}},
+    ...(timely ? describeFilingTimeliness(timely) : []),
+  ]
   const row = await docketSteps.locked(tx, step.id, null)
   const summary = readJson<StepSummary>(row.said).map((old) => fresh.find((each) => each.label === old.label) ?? old)
   const changes = {onDay: receivedOn, details: JSON.stringify(details), said: JSON.stringify(summary)}
   await docketSteps.change(tx, row, changes, 'step-corrected', {unitId: at.docket.unitId})
 }
-
 
 /** Whether the user may reinstate a withdrawn docket. The caller must have checked that the user can read it. */
 export const canReinstateDocket = (ability: Ability, docket: DocketTable): boolean =>
@@ -197,7 +212,12 @@ const unrestorableStepKinds: DocketStep['kind'][] = ['joined', 'sent-to-committe
  * Restores a step that was withdrawn with its docket.
  * @returns false if the step no longer fits the registers, which must not prevent the docket's reinstatement
  */
-async function restoreStep(tx: Tx, {deps, docket}: DocketStepContext, row: DocketStepTable, reason: string): Promise<boolean> {
+async function restoreStep(
+  tx: Tx,
+  {deps, docket}: DocketStepContext,
+  row: DocketStepTable,
+  reason: string,
+): Promise<boolean> {
   const kind = findDocketStepKind(row.kind)
   if (!kind || unrestorableStepKinds.includes(row.kind)) return false
   const step = {...row, details: readJson(row.details)} as DocketStep

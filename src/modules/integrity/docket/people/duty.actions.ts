@@ -6,25 +6,33 @@ import {invalidateAllAbilities} from '#services/accounts'
 import {addYears} from '#thai'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
-import {loadBarReasons, isBarredFromDocket, isSameDocketPerson} from '../concern.ts'
+import {isBarredFromDocket, isSameDocketPerson, loadBarReasons} from '../concern.ts'
 import {docketDuties} from '../docket.store.ts'
 import {fallbackCaseManagerRole} from '../docket.ts'
 import {listOfficeHolderAccounts} from '../guard.store.ts'
-import {endDocketDuty, assignDocketDuty, refreshDocketAccess} from '../guard.ts'
+import {assignDocketDuty, endDocketDuty, refreshDocketAccess} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
 import type {DocketDutyTable, PersonReference} from '../tables.ts'
 import {listDutiesAwaitingConfirmation} from './people.store.ts'
 import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
-import {buildPersonChoiceFields, refreshAccessAndAssertStaffed, type PersonChoice, resolveChosenPerson, validateChosenPerson} from './whom.ts'
+import {
+  buildPersonChoiceFields,
+  type PersonChoice,
+  refreshAccessAndAssertStaffed,
+  resolveChosenPerson,
+  validateChosenPerson,
+} from './person-choice.ts'
 
-export const isDocketDutyExpired = ({untilOn}: DocketDutyTable, today: string): boolean => untilOn !== null && untilOn < today
+export const isDocketDutyExpired = ({untilOn}: DocketDutyTable, today: string): boolean =>
+  untilOn !== null && untilOn < today
 
 const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketDutyTable['duty']) =>
   validateChosenPerson(at, input, async (person, field) => {
     const [why] = await loadBarReasons(at, at, [person])
     if (why) return docketFormProblem(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some(
-      (existing) => existing.duty === duty && isSameDocketPerson(existing, person) && !isDocketDutyExpired(existing, at.today),
+      (existing) =>
+        existing.duty === duty && isSameDocketPerson(existing, person) && !isDocketDutyExpired(existing, at.today),
     )
     return hasIt && docketFormProblem(field, 'assignedAlready', {name: person.name})
   })
@@ -35,7 +43,8 @@ export const assignOfficerForm = definePeopleForm({
   by: 'assign',
   asks: (at) => buildPersonChoiceFields(at, ['hr-officer']),
   problems: (at, input) => validateAssignee(at, input, 'officer'),
-  act: async (tx, at, input) => assignDocketDuty(tx, at, (await resolveChosenPerson(at, input)) as PersonReference, 'officer'),
+  act: async (tx, at, input) =>
+    assignDocketDuty(tx, at, (await resolveChosenPerson(at, input)) as PersonReference, 'officer'),
 })
 
 /**
@@ -44,7 +53,9 @@ export const assignOfficerForm = definePeopleForm({
  */
 const needsFallbackVerifier = async (at: DocketStepContext): Promise<boolean> =>
   at.docket.desk === fallbackCaseManagerRole ||
-  (await listOfficeHolderAccounts(at.db, at.today)).some((one) => one.holds.includes(fallbackCaseManagerRole) && isBarredFromDocket(at, one))
+  (await listOfficeHolderAccounts(at.db, at.today)).some(
+    (one) => one.holds.includes(fallbackCaseManagerRole) && isBarredFromDocket(at, one),
+  )
 
 export const addReaderForm = definePeopleForm({
   name: 'reader',
@@ -67,7 +78,10 @@ export const addReaderForm = definePeopleForm({
     const {untilOn = at.today} = input
     const last = addYears(at.today, 1)
     const isWithin = untilOn >= at.today && untilOn <= last
-    return [...(await validateAssignee(at, input, 'reader')), ...(isWithin ? [] : [docketFormProblem('untilOn', 'within', {last})])]
+    return [
+      ...(await validateAssignee(at, input, 'reader')),
+      ...(isWithin ? [] : [docketFormProblem('untilOn', 'within', {last})]),
+    ]
   },
   async act(tx, at, {letter, untilOn, ...input}) {
     for (const duty of at.duties) if (isDocketDutyExpired(duty, at.today)) await endDocketDuty(tx, at, duty)

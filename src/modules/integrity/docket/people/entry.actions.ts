@@ -18,13 +18,15 @@ import type {DocketStepContext} from '../../step/step.ts'
 import {buildStepContext, writeStep} from '../../step/step-write.ts'
 import {dockets, listDocketStepRows} from '../docket.store.ts'
 import {type ComplaintChannel, complaintChannels, docketSubject} from '../docket.ts'
-import type {Dossier, DocketStep} from '../dossier.ts'
+import type {DocketStep, Dossier} from '../dossier.ts'
 import {lockDocket} from '../lock.ts'
 import {raiseDocketAlert, requireAlertReviewer} from '../oversight.ts'
 import {definePeopleForm, docketFormProblem} from './people.ts'
-import {refreshAccessAndAssertStaffed} from './whom.ts'
+import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
-const staffChannels: ComplaintChannel[] = complaintChannels.filter((channel) => channel !== 'web' && channel !== 'damrongtham')
+const staffChannels: ComplaintChannel[] = complaintChannels.filter(
+  (channel) => channel !== 'web' && channel !== 'damrongtham',
+)
 
 /**
  * Whether staff may correct a docket's text. They may not if it came directly from the public page or the centre, so
@@ -43,7 +45,9 @@ const involvesOthers = (step: DocketStep) =>
 export async function canWithdrawDocket(db: Reader, dossier: Dossier): Promise<boolean> {
   const {docket, steps, proposed} = dossier
   if (!(await canRewordDocket(db, dossier)) || [...steps, ...proposed].some(involvesOthers)) return false
-  const wasSigned = (await listDocketStepRows(db, docket.id)).some((row) => row.state === 'revoked' && row.decisionId !== null)
+  const wasSigned = (await listDocketStepRows(db, docket.id)).some(
+    (row) => row.state === 'revoked' && row.decisionId !== null,
+  )
   return !wasSigned && (await listMergedDocketIds(db, docket.id)).length === 0
 }
 
@@ -94,7 +98,9 @@ function buildRewordingFields(at: DocketStepContext): ask.StepQuestions {
 
 /** Lists the fields that the form changes. A value that failed to parse counts as changed. */
 const listChangedFields = (at: DocketStepContext, input: Record<string, unknown>) =>
-  (['channel', ...textColumns] as const).filter((name) => name in buildRewordingFields(at) && input[name] !== at.docket[name])
+  (['channel', ...textColumns] as const).filter(
+    (name) => name in buildRewordingFields(at) && input[name] !== at.docket[name],
+  )
 
 /** Derives a docket's `sender` and `anonymous` columns from its new channel. */
 async function deriveSenderColumns({db, docket}: DocketStepContext, channel: string) {

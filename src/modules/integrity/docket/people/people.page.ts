@@ -2,16 +2,28 @@
 
 import {searchText} from '#thai'
 import {hasAccusedBeenServed} from '../../own/own.ts'
-import {isBarredFromDocket, isSameDocketPerson, collectOfficialIds, mentionsFullName} from '../concern.ts'
+import {collectOfficialIds, isBarredFromDocket, isSameDocketPerson, mentionsFullName} from '../concern.ts'
 import {listDocketOfficeHolders} from '../guard.store.ts'
 import type {DocketPageContext, DocketSection} from '../section.ts'
-import {addAccusedForm, addOutsideAccusedForm, confirmAccusedAccountForm, removeAccusedForm, canChangeAccused} from './accused.actions.ts'
-import {addBarForm, isAccused, liftBarForm, docketRecusalForm} from './bar.actions.ts'
-import {docketCorrectionForm, canReinstateDocket, docketReinstatementForm} from './correction.actions.ts'
-import {confirmAssigneeAccountForm, assignOfficerForm, endAssignmentForm, isDocketDutyExpired, addReaderForm} from './duty.actions.ts'
-import {docketWithdrawalForm, canRewordDocket, canWithdrawDocket, docketRewordingForm} from './entry.actions.ts'
-import {listOpenOfficialAccounts, listDutiesAwaitingConfirmation} from './people.store.ts'
-import {peopleFormPath, type PeopleForm} from './people.ts'
+import {
+  addAccusedForm,
+  addOutsideAccusedForm,
+  canChangeAccused,
+  confirmAccusedAccountForm,
+  removeAccusedForm,
+} from './accused.actions.ts'
+import {addBarForm, docketRecusalForm, isAccused, liftBarForm} from './bar.actions.ts'
+import {canReinstateDocket, docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
+import {
+  addReaderForm,
+  assignOfficerForm,
+  confirmAssigneeAccountForm,
+  endAssignmentForm,
+  isDocketDutyExpired,
+} from './duty.actions.ts'
+import {canRewordDocket, canWithdrawDocket, docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
+import {listDutiesAwaitingConfirmation, listOpenOfficialAccounts} from './people.store.ts'
+import {type PeopleForm, peopleFormPath} from './people.ts'
 
 /** Creates a function that returns a form's link if `when` is truthy and the user may use the form. */
 const createFormLinker =
@@ -32,7 +44,10 @@ export async function accusedActions(reading: DocketPageContext) {
   const accounts = served.length > 0 ? await listOpenOfficialAccounts(deps.db, collectOfficialIds(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
     const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)
-    return [id, [...link(removeAccusedForm, canChangeAccused(opened), id), ...link(confirmAccusedAccountForm, awaits, id)]] as const
+    return [
+      id,
+      [...link(removeAccusedForm, canChangeAccused(opened), id), ...link(confirmAccusedAccountForm, awaits, id)],
+    ] as const
   })
   return {
     of: new Map(of),
@@ -40,7 +55,8 @@ export async function accusedActions(reading: DocketPageContext) {
     correct: link(docketCorrectionForm, true)[0] ?? null,
     reword: link(docketRewordingForm, await canRewordDocket(deps.db, opened))[0] ?? null,
     reinstate: link(docketReinstatementForm, canReinstateDocket(reading.caller.ability, opened.docket))[0] ?? null,
-    withdraw: link(docketWithdrawalForm, opened.allowed.assign && (await canWithdrawDocket(deps.db, opened)))[0] ?? null,
+    withdraw:
+      link(docketWithdrawalForm, opened.allowed.assign && (await canWithdrawDocket(deps.db, opened)))[0] ?? null,
   }
 }
 
@@ -52,7 +68,9 @@ async function listMentionedOfficeHolders({opened, deps}: DocketPageContext): Pr
   if (statements.length === 0 || !opened.allowed.assign) return []
   const written = searchText(...statements)
   const watchers = await listDocketOfficeHolders(deps.db, deps.clock.today())
-  return watchers.filter((one) => mentionsFullName(written, one) && !isBarredFromDocket(opened, one)).map(({name}) => name)
+  return watchers
+    .filter((one) => mentionsFullName(written, one) && !isBarredFromDocket(opened, one))
+    .map(({name}) => name)
 }
 
 export const docketPeopleSection: DocketSection = async (reading) => {
@@ -61,7 +79,8 @@ export const docketPeopleSection: DocketSection = async (reading) => {
   const link = createFormLinker(reading)
   const duties = opened.duties.filter((duty) => !isDocketDutyExpired(duty, deps.clock.today()))
   const isShut = duties.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
-  const toAdmit = isShut && allowed.assign ? await listDutiesAwaitingConfirmation(deps.db, caller.ability, {docketId: docket.id}) : []
+  const toAdmit =
+    isShut && allowed.assign ? await listDutiesAwaitingConfirmation(deps.db, caller.ability, {docketId: docket.id}) : []
   const barred = opened.bars
     .filter((bar) => bar.liftedReason === null && !isAccused(opened, bar))
     .filter((bar, at, all) => all.findIndex((other) => other === bar || isSameDocketPerson(other, bar)) === at)
@@ -76,7 +95,10 @@ export const docketPeopleSection: DocketSection = async (reading) => {
         duty,
         what: untilOn ? t('dockets.readsUntil', {letter: letter ?? '-', day: untilOn}) : t(`docket.duty.${duty}`),
         shut: account ? t('dockets.toAdmit', {account}) : shut,
-        ways: [...link(confirmAssigneeAccountForm, account, id), ...link(endAssignmentForm, duty !== 'investigator', id)],
+        ways: [
+          ...link(confirmAssigneeAccountForm, account, id),
+          ...link(endAssignmentForm, duty !== 'investigator', id),
+        ],
       }
     }),
     bars: barred.map(({id, name, why}) => ({

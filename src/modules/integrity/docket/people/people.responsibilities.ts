@@ -18,7 +18,9 @@ import {throwIfProblems} from './people.ts'
 type Duty = Awaited<ReturnType<typeof listDocketsAssignedTo>>[number]
 
 const docketsWhere =
-  (matches: (duty: Duty, context: {dossier: Dossier; holder: ResponsibilityHolder; day: Day}) => boolean): ResponsibilityKind['of'] =>
+  (
+    matches: (duty: Duty, context: {dossier: Dossier; holder: ResponsibilityHolder; day: Day}) => boolean,
+  ): ResponsibilityKind['of'] =>
   async (db, holder, day) => {
     const rows = await listDocketsAssignedTo(db, holder)
     const dossiers = await loadDossiers(db, [...new Map(rows.map((row) => [row.id, row])).values()])
@@ -43,9 +45,13 @@ const caseOfficer: ResponsibilityKind = {
       (endedOn === null || (endedOn >= day && dossier.duties.every((each) => each.duty !== 'officer'))),
   ),
   async pass(tx, {id, from, to, reason}, deps) {
-    const locked = async (row = '') => ({...buildStepContext(tx, deps, await lockDocketForAction(tx, id, 'assign')), row})
+    const locked = async (row = '') => ({
+      ...buildStepContext(tx, deps, await lockDocketForAction(tx, id, 'assign')),
+      row,
+    })
     const at = await locked()
-    const dutyOf = (who: ResponsibilityHolder) => at.duties.find((each) => each.duty === 'officer' && isSameDocketPerson(each, who))
+    const dutyOf = (who: ResponsibilityHolder) =>
+      at.duties.find((each) => each.duty === 'officer' && isSameDocketPerson(each, who))
     if (!dutyOf(to!)) {
       const whom = {account: to, official: null}
       throwIfProblems((await assignOfficerForm.problems?.(at, whom)) ?? [])

@@ -2,24 +2,43 @@ import {assertUnchanged, type Deps} from '#core'
 import type {Ctx, Fields, Routes} from '#web'
 import {docketConsequences} from '../../correction/consequences.ts'
 import {memberAccountConfirmationForm} from '../../resolution/admission.ts'
-import {questionsToFields, getInitialAnswers, parseStepAnswers} from '../../step/step-form.ts'
+import {getInitialAnswers, parseStepAnswers, questionsToFields} from '../../step/step-form.ts'
 import {buildStepContext} from '../../step/step-write.ts'
-import {docketForms, canStillReadDocket, redirectByDocketAccess} from '../docket-form.ts'
+import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket-form.ts'
 import {lockDocketForAction, requireDocket} from '../lock.ts'
 import {alertNewBars} from '../oversight.ts'
 import {addAccusedForm, addOutsideAccusedForm, confirmAccusedAccountForm, removeAccusedForm} from './accused.actions.ts'
-import {addBarForm, liftBarForm, docketRecusalForm} from './bar.actions.ts'
+import {addBarForm, docketRecusalForm, liftBarForm} from './bar.actions.ts'
 import {docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
-import {confirmAssigneeAccountForm, assignOfficerForm, endAssignmentForm, addReaderForm} from './duty.actions.ts'
-import {docketWithdrawalForm, docketRewordingForm} from './entry.actions.ts'
+import {addReaderForm, assignOfficerForm, confirmAssigneeAccountForm, endAssignmentForm} from './duty.actions.ts'
+import {docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
 import {peopleFormPath, throwIfProblems} from './people.ts'
 
-const accusedAndEntryForms = [addAccusedForm, addOutsideAccusedForm, removeAccusedForm, confirmAccusedAccountForm, docketCorrectionForm, docketRewordingForm, docketWithdrawalForm, docketReinstatementForm]
+const accusedAndEntryForms = [
+  addAccusedForm,
+  addOutsideAccusedForm,
+  removeAccusedForm,
+  confirmAccusedAccountForm,
+  docketCorrectionForm,
+  docketRewordingForm,
+  docketWithdrawalForm,
+  docketReinstatementForm,
+]
 
 export function docketPeopleRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'dockets')
   const fields: Fields = {}
-  for (const each of [...accusedAndEntryForms, assignOfficerForm, addReaderForm, endAssignmentForm, confirmAssigneeAccountForm, addBarForm, docketRecusalForm, liftBarForm, memberAccountConfirmationForm])
+  for (const each of [
+    ...accusedAndEntryForms,
+    assignOfficerForm,
+    addReaderForm,
+    endAssignmentForm,
+    confirmAssigneeAccountForm,
+    addBarForm,
+    docketRecusalForm,
+    liftBarForm,
+    memberAccountConfirmationForm,
+  ])
     form(each.name, {
       path: peopleFormPath(each, ':id'),
       async load(ctx: Ctx) {

@@ -36,7 +36,11 @@ const selectUnconfirmedDuties = (db: Reader, assigned: SqlCondition) =>
     .where('account.closedAt', 'is', null)
     .where(assigned)
 
-export const listDutiesAwaitingConfirmation = (db: Reader, ability: Ability, of: {docketId: string} | {accountId: string}) =>
+export const listDutiesAwaitingConfirmation = (
+  db: Reader,
+  ability: Ability,
+  of: {docketId: string} | {accountId: string},
+) =>
   selectUnconfirmedDuties(db, docketAccessCondition(ability, 'assign'))
     .select(['docketDuty.id', 'docketDuty.docketId', 'account.id as accountId', 'account.accountName'])
     .where((where) =>
@@ -51,7 +55,8 @@ const waitingAccounts = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =
     .groupBy('account.id'),
 )
 
-export const listAssigneesAwaitingConfirmation = (db: Reader, ability: Ability) => waitingAccounts(db, {rows: docketAccessCondition(ability, 'assign')})
+export const listAssigneesAwaitingConfirmation = (db: Reader, ability: Ability) =>
+  waitingAccounts(db, {rows: docketAccessCondition(ability, 'assign')})
 
 /** The open accounts of these officials. */
 export const listOpenOfficialAccounts = (db: Reader, officialIds: string[]) =>
@@ -71,7 +76,10 @@ const openDockets = (db: Reader) =>
   db.selectFrom('docket').where('closedOn', 'is', null).where('destroyedOn', 'is', null)
 
 /** Lists the open dockets to which a person is or was assigned. */
-export const listDocketsAssignedTo = (db: Reader, {officialId, accountId}: {officialId: string; accountId: string | null}) =>
+export const listDocketsAssignedTo = (
+  db: Reader,
+  {officialId, accountId}: {officialId: string; accountId: string | null},
+) =>
   openDockets(db)
     .innerJoin('docketDuty', 'docketDuty.docketId', 'docket.id')
     .leftJoin('custodian', 'custodian.docketId', 'docket.id')

@@ -1,7 +1,7 @@
 import type {Caller, Deps} from '#core'
 import {countTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
-import {listAssigneesAwaitingConfirmation, docketsWithoutCustodian} from './people.store.ts'
+import {docketsWithoutCustodian, listAssigneesAwaitingConfirmation} from './people.store.ts'
 
 /**
  * Returns a task that counts the assignees' accounts awaiting confirmation. It links to a docket of the first such

@@ -54,7 +54,12 @@ export const listFallbackManagerGrants = (db: Reader) =>
     .execute()
 
 /** Whether any of these mandates or accounts belongs to an office that can receive dockets or their documents. */
-export async function involvesDocketOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
+export async function involvesDocketOffice(
+  db: Reader,
+  mandateIds: string[],
+  accountIds: string[],
+  day: Day,
+): Promise<boolean> {
   if (mandateIds.length + accountIds.length === 0) return false
   const found = await selectRoleHolders(db, caseManagerRoles, day)
     .where('roleGrant.accountId', 'in', ['', ...accountIds])
@@ -92,7 +97,8 @@ const openDuties = (db: Reader) =>
 export const listActiveDocketDuties = (db: Reader, accountIds: string[]) =>
   openDuties(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 
-export const listExpiredDocketDuties = (db: Reader, day: Day) => openDuties(db).where(expiredDutyCondition(db, day)).execute()
+export const listExpiredDocketDuties = (db: Reader, day: Day) =>
+  openDuties(db).where(expiredDutyCondition(db, day)).execute()
 
 export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
   db

@@ -2,25 +2,25 @@
 
 import {type Reader, type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
 import {listOfficialRelatives} from '#modules/personnel'
-import {selectRoleHolders, invalidateAllAbilities} from '#services/accounts'
+import {invalidateAllAbilities, selectRoleHolders} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {determineBarReasons, collectOfficialIds, type DocketOfficeHolder} from '../concern.ts'
-import {accusedRows, docketBars, loadDossiers, docketDuties} from '../docket.store.ts'
+import {collectOfficialIds, type DocketOfficeHolder, determineBarReasons} from '../concern.ts'
+import {accusedRows, docketBars, docketDuties, loadDossiers} from '../docket.store.ts'
 import {caseManagerRoles} from '../docket.ts'
 import {hrStaffRoles} from '../duty-over.store.ts'
-import {listRegisteredOfficeHolders, listDocketOfficeHolders} from '../guard.store.ts'
-import {chooseCaseManagerRole, refreshDocketAccess, isBlockedByDocketBar} from '../guard.ts'
+import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../guard.store.ts'
+import {chooseCaseManagerRole, isBlockedByDocketBar, refreshDocketAccess} from '../guard.ts'
 import {
-  listAccusedByAccounts,
-  listBarsCausedBy,
-  loadDocketBatch,
-  listActiveDocketDuties,
-  listExpiredDocketDuties,
-  listRoleGrantsByIds,
   involvesDocketOffice,
+  listAccusedByAccounts,
+  listActiveDocketDuties,
+  listBarsCausedBy,
   listEntryOfficialIds,
+  listExpiredDocketDuties,
   listFallbackManagerGrants,
+  listRoleGrantsByIds,
+  loadDocketBatch,
 } from './watch.store.ts'
 
 type PeopleFilter = Parameters<typeof loadDocketBatch>[2]
@@ -29,17 +29,27 @@ type PeopleFilter = Parameters<typeof loadDocketBatch>[2]
  * Yields the IDs of the dockets that need `refreshDocketAccess`, without locking them. A closed docket keeps its case
  * manager's role even while that office is vacant.
  */
-async function* findDocketsNeedingRefresh(db: Reader, today: Day, watchers: DocketOfficeHolder[], whose: PeopleFilter): AsyncGenerator<string> {
+async function* findDocketsNeedingRefresh(
+  db: Reader,
+  today: Day,
+  watchers: DocketOfficeHolder[],
+  whose: PeopleFilter,
+): AsyncGenerator<string> {
   for (let rows = await loadDocketBatch(db, '', whose); rows.length > 0; ) {
     const dossiers = await loadDossiers(db, rows)
     const everybody = [...watchers, ...dossiers.flatMap(({accused, duties}) => [...accused, ...duties])]
-    const files = Map.groupBy(await listOfficialRelatives(db, collectOfficialIds(everybody), today), ({officialId}) => officialId)
+    const files = Map.groupBy(
+      await listOfficialRelatives(db, collectOfficialIds(everybody), today),
+      ({officialId}) => officialId,
+    )
     for (const dossier of dossiers) {
       const {docket, bars, accused} = dossier
       const people = [...watchers, ...dossier.duties]
       const relatives = collectOfficialIds([...people, ...accused]).flatMap((id) => files.get(id) ?? [])
       const barReasons = determineBarReasons(dossier, people, relatives)
-      const isOpen = people.some((one, at) => barReasons[at] && ('duty' in one || !bars.some((bar) => isBlockedByDocketBar(bar, one))))
+      const isOpen = people.some(
+        (one, at) => barReasons[at] && ('duty' in one || !bars.some((bar) => isBlockedByDocketBar(bar, one))),
+      )
       const desk = chooseCaseManagerRole(watchers.filter((_, at) => !barReasons[at]))
       const mayStay = docket.closedOn !== null && docket.desk !== null
       if (isOpen || (desk !== docket.desk && !mayStay)) yield docket.id
@@ -50,7 +60,8 @@ async function* findDocketsNeedingRefresh(db: Reader, today: Day, watchers: Dock
 }
 
 async function suspendDuties(tx: Tx, assignments: Awaited<ReturnType<typeof listActiveDocketDuties>>): Promise<void> {
-  for (const {unitId, ...duty} of assignments) await docketDuties.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
+  for (const {unitId, ...duty} of assignments)
+    await docketDuties.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
   if (assignments.length > 0) await invalidateAllAbilities(tx)
 }
 
@@ -69,7 +80,9 @@ async function suspendAccountAccess(tx: Tx, accountIds: string[]): Promise<void>
 async function suspendFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof listRoleGrantsByIds>>): Promise<void> {
   const lost = grants.filter(({role, revokedAt}) => revokedAt !== null && hrStaffRoles.some((each) => each === role))
   if (lost.length === 0) return
-  const still = new Set((await selectRoleHolders(tx.db, hrStaffRoles, tx.today).execute()).map(({accountId}) => accountId))
+  const still = new Set(
+    (await selectRoleHolders(tx.db, hrStaffRoles, tx.today).execute()).map(({accountId}) => accountId),
+  )
   const gone = lost.map(({accountId}) => accountId).filter((id) => !still.has(id))
   const duties = await listActiveDocketDuties(tx.db, ['', ...gone])
   await suspendDuties(
@@ -131,7 +144,8 @@ export async function syncDocketAccess(tx: Tx, events: readonly RecordedEvent[])
     const isTouched = ({accountId, officialId}: DocketOfficeHolder) =>
       accountIds.includes(accountId ?? '') || officialIds?.includes(officialId ?? '')
     const whose = ofOffice || !officialIds || watchers.some(isTouched) ? null : {officialIds, accountIds}
-    for await (const id of findDocketsNeedingRefresh(tx.db, tx.today, watchers, whose)) await refreshDocketAccess(tx, id, [], registered)
+    for await (const id of findDocketsNeedingRefresh(tx.db, tx.today, watchers, whose))
+      await refreshDocketAccess(tx, id, [], registered)
   }
   await tx.flush()
 }
@@ -149,7 +163,12 @@ export const refreshAllDocketAccess: JobRunner = async (deps, {caller, signal}) 
     if (over.length > 0) await invalidateAllAbilities(tx)
   })
   const registered = await listRegisteredOfficeHolders(db, today)
-  for await (const id of findDocketsNeedingRefresh(db, today, await listDocketOfficeHolders(db, today, registered), null)) {
+  for await (const id of findDocketsNeedingRefresh(
+    db,
+    today,
+    await listDocketOfficeHolders(db, today, registered),
+    null,
+  )) {
     if (signal.aborted) return null
     await transact(deps, caller, (tx) => refreshDocketAccess(tx, id, [], registered))
   }

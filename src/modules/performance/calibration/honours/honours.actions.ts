@@ -2,10 +2,10 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
-import {weightPlaces, fullWeight} from '../../decimal.ts'
+import {fullWeight, weightPlaces} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
 import {rowKeys} from '../../forms.ts'
-import {lockEditableAppraisalRound, assertValidAnnouncementNumber} from '../../round/round.actions.ts'
+import {assertValidAnnouncementNumber, lockEditableAppraisalRound} from '../../round/round.actions.ts'
 import {parseRatingBands, roundRecord} from '../../round/round.ts'
 import type {RatingBand} from '../../round/scheme.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
@@ -21,7 +21,11 @@ export const buildIncreasePercentRows = (bands: readonly RatingBand[]) =>
     fieldsOf: () => ({percent: field.custom({kind: 'text', optional: true, max: 8}, optionalDecimal(limits))}),
   })
 
-export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: buildIncreasePercentRows([])}
+export const honoursFields = {
+  publishedOn: field.actDay(),
+  number: field.text(120),
+  percents: buildIncreasePercentRows([]),
+}
 type HonoursInput = VersionedInput<typeof honoursFields> & OriginalInput
 
 /**

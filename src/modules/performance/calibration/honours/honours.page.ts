@@ -2,16 +2,16 @@ import {can, translator} from '#core'
 import {sumCounts} from '#lib'
 import {formatPositionName} from '#modules/personnel'
 import {fullName} from '#thai'
-import {fact, pageHead, buildPager, withQuery} from '#web'
+import {buildPager, fact, pageHead, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {AppraisalRoundRow} from '../../round/round.store.ts'
-import {appraisalsPath, roundName, roundPath, roundSubject, getRoundScheme} from '../../round/round.ts'
-import {type CalibrationUnitDirectory, honoursPath, findOfficeLabel, buildCalibrationTabs} from '../calibration.ts'
-import {canSeeRoundScores, type CalibrationContext} from '../round-read.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
+import {appraisalsPath, getRoundScheme, roundName, roundPath, roundSubject} from '../../round/round.ts'
+import {buildCalibrationTabs, type CalibrationUnitDirectory, findOfficeLabel, honoursPath} from '../calibration.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {type CalibrationContext, canSeeRoundScores} from '../round-selection.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import type {TopRatedOfficialRow} from './honours.store.ts'
-import {honoursPrintPath, parseHonoursPercents, honoursPublicationPath, publishedGrades} from './honours.ts'
+import {honoursPrintPath, honoursPublicationPath, parseHonoursPercents, publishedGrades} from './honours.ts'
 
 export const honoursPageSize = 50
 
@@ -40,14 +40,22 @@ export function honoursPage(read: HonoursPageData, reading: CalibrationContext) 
   const canEdit = can(ability, 'edit', roundSubject, round) && round.toldOn !== null
   const shown = rows.slice(0, honoursPageSize)
   const next =
-    rows.length > honoursPageSize ? withQuery(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
+    rows.length > honoursPageSize
+      ? withQuery(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null})
+      : null
   return {
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
     ),
-    ...buildCalibrationTabs(honoursPath, round.id, ability, {scores: canSeeRoundScores(ability, reading), honours: true}, t),
+    ...buildCalibrationTabs(
+      honoursPath,
+      round.id,
+      ability,
+      {scores: canSeeRoundScores(ability, reading), honours: true},
+      t,
+    ),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
       href: withQuery(honoursPath, {round: each.id}),
@@ -91,7 +99,11 @@ const thai = translator('th')
 
 /** Builds the list of top ratings that is printed and posted in the office, always in Thai. */
 export function honoursSheet(
-  {round, honours, directory}: {round: AppraisalRoundRow; honours: AppraisalHonoursTable | undefined; directory: CalibrationUnitDirectory},
+  {
+    round,
+    honours,
+    directory,
+  }: {round: AppraisalRoundRow; honours: AppraisalHonoursTable | undefined; directory: CalibrationUnitDirectory},
   names: ReadonlyMap<string, readonly TopRatedOfficialRow[]>,
 ) {
   const reader = {t: thai}

@@ -1,15 +1,29 @@
 // The official announcement that publishes the names of the officials with top appraisal ratings.
 
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {documentCell, numericCell, headingBlock, findOfficeHolderName, loadOfficeNames, formatOfficePosition, textBlock} from '#services/approvals'
-import {type DocumentBlock, type DocumentTemplate, shippedBody, toDocumentView, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  documentCell,
+  findOfficeHolderName,
+  formatOfficePosition,
+  headingBlock,
+  loadOfficeNames,
+  numericCell,
+  textBlock,
+} from '#services/approvals'
+import {
+  type DocumentBlock,
+  type DocumentTemplate,
+  shippedBody,
+  toDocumentView,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {formatNumber} from '#thai'
 import {requireRoundAuthor} from '../../round/announcement.paper.ts'
 import {formatAppraisalPeriod} from '../../round/round.paper.ts'
 import {type AppraisalRoundRow, roundById} from '../../round/round.store.ts'
 import {getRoundScheme} from '../../round/round.ts'
 import {honoursSheet} from './honours.page.ts'
-import {countUnreleasedAppraisals, listTopRatedOfficials, findRoundHonours} from './honours.store.ts'
+import {countUnreleasedAppraisals, findRoundHonours, listTopRatedOfficials} from './honours.store.ts'
 import {honoursPrintPath, publishedGrades} from './honours.ts'
 
 const defaultText = `

@@ -8,12 +8,17 @@ import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
 import {appraisalsCrumb, parseRatingBands, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
-import {requireEditableCalibrationRound, requireCalibrationRound, noRoundPage, loadCalibrationContext} from '../round-read.ts'
-import {honoursFields, buildIncreasePercentRows, publishHonours} from './honours.actions.ts'
+import {
+  loadCalibrationContext,
+  noRoundPage,
+  requireCalibrationRound,
+  requireEditableCalibrationRound,
+} from '../round-selection.ts'
+import {buildIncreasePercentRows, honoursFields, publishHonours} from './honours.actions.ts'
 import {honoursPage, honoursPageSize} from './honours.page.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
-import {countTopRatedByGrade, listTopRatedOfficials, findRoundHonours, findHonoursCursor} from './honours.store.ts'
-import {honoursPrintPath, parseHonoursPercents, honoursPublicationPath, publishedGrades} from './honours.ts'
+import {countTopRatedByGrade, findHonoursCursor, findRoundHonours, listTopRatedOfficials} from './honours.store.ts'
+import {honoursPrintPath, honoursPublicationPath, parseHonoursPercents, publishedGrades} from './honours.ts'
 
 /**
  * Registers the pages for the announcement of top ratings. Call it before registering the round routes, whose `:id`
@@ -51,7 +56,9 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
         ? {}
         : Object.fromEntries(parseRatingBands(round).map((_, at) => [`percent${at}`, null])),
     values({round, honours}) {
-      const known = new Map(honours && parseHonoursPercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]))
+      const known = new Map(
+        honours && parseHonoursPercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]),
+      )
       const percents = parseRatingBands(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])
       return {publishedOn: honours?.publishedOn, number: honours?.number, ...Object.fromEntries(percents)}
     },
@@ -59,10 +66,13 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     page({round, honours}, t) {
       const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
       const lead = t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, {t})})
-      const callout = honours ? null : draftCallout(t, honoursAnnouncementTemplate.name, round.id, honoursPrintPath(round.id))
+      const callout = honours
+        ? null
+        : draftCallout(t, honoursAnnouncementTemplate.name, round.id, honoursPrintPath(round.id))
       return {title, lead, verb: title, callout}
     },
-    questions: ({round}, {number, publishedOn}) => listAnnouncementNumberConfirmations(deps.db, round, number, publishedOn),
+    questions: ({round}, {number, publishedOn}) =>
+      listAnnouncementNumberConfirmations(deps.db, round, number, publishedOn),
     run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
     flash: 'calibration.said.honours',
   })
@@ -84,7 +94,9 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
     honours,
     grade,
     counts: honours || canEdit ? await countTopRatedByGrade(db, round.id) : new Map<string, number>(),
-    rows: honours ? await listTopRatedOfficials(db, {roundId: round.id, grade, after: after ?? null, limit: honoursPageSize + 1}) : [],
+    rows: honours
+      ? await listTopRatedOfficials(db, {roundId: round.id, grade, after: after ?? null, limit: honoursPageSize + 1})
+      : [],
     directory: await unitDirectory(db),
   }
   return honoursPage(data, reading)

@@ -9,5 +9,6 @@ export {publishedGrades} from '../../round/scheme.ts'
 export const honoursPublicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
 export const honoursPrintPath = (roundId: string): string => `${honoursPublicationPath(roundId)}/print`
 
-export const parseHonoursPercents = ({percents}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] =>
-  readJson(percents)
+export const parseHonoursPercents = ({
+  percents,
+}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] => readJson(percents)

@@ -5,11 +5,29 @@ import {listRoutes} from '#services/lists'
 import {daysBetween, formatWithCommas} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, withQuery} from '#web'
 import {appraisalsPath, roundName, roundPath, roundSubject} from '../../round/round.ts'
-import {type CalibrationUnitDirectory, appraisalProgressPath, buildCalibrationTabs, pendingAppraisalsPath} from '../calibration.ts'
-import {canSeeAppraisalProgress, canSeeRoundScores, noRoundPage, type CalibrationContext, loadCalibrationContext} from '../round-read.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
-import {getAppraisalStepDueDate, isAppraisalStepOverdue, remindableAppraisalSteps, type AppraisalStep, getPendingAppraisalStep, appraisalSteps} from '../step.ts'
-import {countAppraisalsByUnitAndStatus, type AppraisalStatusCount} from './progress.store.ts'
+import {
+  appraisalProgressPath,
+  buildCalibrationTabs,
+  type CalibrationUnitDirectory,
+  pendingAppraisalsPath,
+} from '../calibration.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {
+  type CalibrationContext,
+  canSeeAppraisalProgress,
+  canSeeRoundScores,
+  loadCalibrationContext,
+  noRoundPage,
+} from '../round-selection.ts'
+import {
+  type AppraisalStep,
+  appraisalSteps,
+  getAppraisalStepDueDate,
+  getPendingAppraisalStep,
+  isAppraisalStepOverdue,
+  remindableAppraisalSteps,
+} from '../step.ts'
+import {type AppraisalStatusCount, countAppraisalsByUnitAndStatus} from './progress.store.ts'
 import {sendAppraisalReminders} from './reminder.actions.ts'
 import {loadLastReminderDates} from './reminder.store.ts'
 
@@ -55,14 +73,21 @@ function progressPage(read: ProgressPageData, reading: CalibrationContext) {
       return own ? [{id, name: label, tally: tallyByStep(own)}] : []
     })
     .sort((a, b) => behind(b.tally) - behind(a.tally))
-  const waitingAt = (step: AppraisalStep, unit: string | null) => withQuery(pendingAppraisalsPath, {round: round.id, step, unit})
+  const waitingAt = (step: AppraisalStep, unit: string | null) =>
+    withQuery(pendingAppraisalsPath, {round: round.id, step, unit})
   return {
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
     ),
-    ...buildCalibrationTabs(appraisalProgressPath, round.id, ability, {scores: canSeeRoundScores(ability, reading), honours: true}, t),
+    ...buildCalibrationTabs(
+      appraisalProgressPath,
+      round.id,
+      ability,
+      {scores: canSeeRoundScores(ability, reading), honours: true},
+      t,
+    ),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
       href: withQuery(appraisalProgressPath, {round: each.id}),
@@ -101,14 +126,23 @@ function progressPage(read: ProgressPageData, reading: CalibrationContext) {
   }
 }
 
-function dueText(step: AppraisalStep, round: CalibrationRound, today: string, {reader: {t}}: CalibrationContext): string {
+function dueText(
+  step: AppraisalStep,
+  round: CalibrationRound,
+  today: string,
+  {reader: {t}}: CalibrationContext,
+): string {
   const day = getAppraisalStepDueDate(step, round)
   const days = daysBetween(day, today)
   return days > 0 ? t('calibration.progress.late', {day, days}) : t('calibration.progress.due', {day})
 }
 
 /** A button to remind people at each step, with the day of the last reminder. */
-function buildReminderButtons({round, reminded}: ProgressPageData, {waiting}: Tally, {reader: {t}}: CalibrationContext) {
+function buildReminderButtons(
+  {round, reminded}: ProgressPageData,
+  {waiting}: Tally,
+  {reader: {t}}: CalibrationContext,
+) {
   return remindableAppraisalSteps
     .filter((step) => waiting[step] > 0)
     .map((step) => {

@@ -1,6 +1,6 @@
 // Counts the appraisals of a round that are pending at each step.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cached, type Reader, canOnMatchingRows} from '#core'
+import {type Ability, cached, canOnMatchingRows, type Reader} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 
 /** The SQL condition that an appraisal has a segment whose indicators are not yet agreed. */
@@ -19,7 +19,9 @@ const countAll = cached(async (db: Reader, roundId: string): Promise<AppraisalSt
       'unitId',
       'state',
       fn.countAll().as('count'),
-      sql<number>`sum(case when appraisal.state = 'under-way' and ${hasUnagreedIndicators} then 1 else 0 end)`.as('agreeing'),
+      sql<number>`sum(case when appraisal.state = 'under-way' and ${hasUnagreedIndicators} then 1 else 0 end)`.as(
+        'agreeing',
+      ),
     ])
     .where('roundId', '=', roundId)
     .groupBy(['unitId', 'state'])
@@ -28,7 +30,11 @@ const countAll = cached(async (db: Reader, roundId: string): Promise<AppraisalSt
 })
 
 /** Counts a round's appraisals by unit and status, for the units whose progress the user may see. */
-export async function countAppraisalsByUnitAndStatus(db: Reader, ability: Ability, roundId: string): Promise<AppraisalStatusCount[]> {
+export async function countAppraisalsByUnitAndStatus(
+  db: Reader,
+  ability: Ability,
+  roundId: string,
+): Promise<AppraisalStatusCount[]> {
   const counts = await countAll(db, roundId)
   return counts.filter(({unitId}) => canOnMatchingRows(ability, 'follow', 'Appraisal', {unitId}))
 }

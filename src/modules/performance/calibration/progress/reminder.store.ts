@@ -3,7 +3,8 @@ import {type Ability, cachedQuery, insertMany, type Reader, type SqlCondition, v
 import type {Day} from '#thai'
 import type {AppraisalReminderTable} from '../tables.ts'
 
-export const insertAppraisalReminders = (db: Writer, rows: AppraisalReminderTable[]) => insertMany(db, 'appraisalReminder', rows)
+export const insertAppraisalReminders = (db: Writer, rows: AppraisalReminderTable[]) =>
+  insertMany(db, 'appraisalReminder', rows)
 
 /** The day of the last reminder for each step of a round. */
 export async function loadLastReminderDates(db: Reader, roundId: string): Promise<Map<string, Day>> {
@@ -24,7 +25,8 @@ const anyReminder = cachedQuery((db: Reader, {day}: {day: Day}) =>
  * Returns true if any appraisal reminder was sent since a date. This quick check usually avoids the slower per-user
  * queries.
  */
-export const hasAppraisalReminderSince = async (db: Reader, day: Day): Promise<boolean> => (await anyReminder(db, {day})).length > 0
+export const hasAppraisalReminderSince = async (db: Reader, day: Day): Promise<boolean> =>
+  (await anyReminder(db, {day})).length > 0
 
 const wasReminded = (of: string, step: string) => sql<boolean>`exists (select 1 from appraisal_reminder
   where appraisal_reminder.round_id = ${sql.ref(`${of}.roundId`)} and appraisal_reminder.unit_id = ${sql.ref('appraisal.unitId')}
@@ -59,7 +61,11 @@ const countForms = cachedQuery((db: Reader, {rows, step}: {rows: SqlCondition; s
 )
 
 /** Counts the appraisals that the user has been reminded to review or acknowledge. */
-export async function countRemindedAppraisals(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<number> {
+export async function countRemindedAppraisals(
+  db: Reader,
+  ability: Ability,
+  action: 'review' | 'acknowledge',
+): Promise<number> {
   const [row] = await countForms(db, {rows: visible(ability, action, 'Appraisal', 'appraisal'), step: action})
   return Number(row?.count ?? 0)
 }

@@ -3,7 +3,7 @@ import {sumCounts} from '#lib'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {addDays} from '#thai'
 import {appraisalsPath} from '../../round/round.ts'
-import {countRemindedAppraisals, hasAppraisalReminderSince, countRemindedShares} from './reminder.store.ts'
+import {countRemindedAppraisals, countRemindedShares, hasAppraisalReminderSince} from './reminder.store.ts'
 
 /** Reminders older than this no longer show. */
 const retentionDays = 60

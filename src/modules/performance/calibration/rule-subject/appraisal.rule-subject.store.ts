@@ -1,4 +1,4 @@
-import {type RecordBatch, type Reader, type RecordedEvent, readBatch} from '#core'
+import {type Reader, type RecordBatch, type RecordedEvent, readBatch} from '#core'
 
 /** Loads a batch of appraisals, with the data of their round that compliance rules need. */
 export function loadAppraisalsForRuleCheck(db: Reader, which: RecordBatch) {

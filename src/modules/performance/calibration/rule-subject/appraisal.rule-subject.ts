@@ -1,11 +1,15 @@
 import {can} from '#core'
-import {type Facts, readFilteredBatch, type RuleSubject, type Subject, type RuleTerm} from '#core/rules'
+import {type Facts, type RuleSubject, type RuleTerm, readFilteredBatch, type Subject} from '#core/rules'
 import {readJson} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {findGradeForScore} from '../../appraisal/score.ts'
 import {findAppraisalResolvingForm} from '../../resolving-forms.store.ts'
-import {type AppraisalRuleSubjectRow, loadAppraisalsForRuleCheck, findAffectedAppraisalIds} from './appraisal.rule-subject.store.ts'
+import {
+  type AppraisalRuleSubjectRow,
+  findAffectedAppraisalIds,
+  loadAppraisalsForRuleCheck,
+} from './appraisal.rule-subject.store.ts'
 
 /** The date of a day and month (`MM-DD`) within a fiscal year; undefined if the year has no such day. */
 const dayOfFiscalYear: RuleTerm = {

@@ -2,16 +2,16 @@
 
 import {translator} from '#core'
 import {forbidden} from '#lib'
-import {periodSheetName, buildPeriodImportTarget} from '#lib/tables'
+import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
 import {formatPositionName, unitDirectory} from '#modules/personnel'
 import {arrangeSheet, type SheetLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
-import {canSeeRoundScores, selectCalibrationRound} from '../round-read.ts'
-import {describeRoundExport, createBatchedRowStream} from '../round-sheet.ts'
+import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
+import {createBatchedRowStream, describeRoundExport} from '../round-sheet.ts'
 import {visibleScoresCondition} from '../spread/index.ts'
 import {appraisalScoresListSource} from './scores.source.ts'
-import {listAppraisalScores, type AppraisalScoreRow} from './scores.store.ts'
+import {type AppraisalScoreRow, listAppraisalScores} from './scores.store.ts'
 
 const columns = ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade'] as const
 
@@ -53,7 +53,8 @@ export const appraisalScoresSheet: SheetLoader = async (deps, caller, {query, la
       t,
       more: grade === null ? {} : {grade},
     }),
-    sheet: (round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))) ?? t('calibration.scores.tab'),
+    sheet:
+      (round && periodSheetName(buildPeriodImportTarget(round.startsOn, round.endsOn))) ?? t('calibration.scores.tab'),
     headings: columns.map((name) => t(`calibration.column.${name}`)),
     widths: [32, 40, 48, 14, 14, 14, 16],
     rows: arranged?.map(cellsOf) ?? usualRows(cellsOf),

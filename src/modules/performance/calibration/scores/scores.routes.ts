@@ -4,24 +4,29 @@ import {formatPositionName, unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, pageHead, buildPager, parseQueryParams, type Routes, withQuery} from '#web'
+import {buildPager, type Ctx, pageHead, parseQueryParams, type Routes, withQuery} from '#web'
 import {appraisalFormPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, parseRatingBands, roundName, roundPath} from '../../round/round.ts'
 import {
+  appraisalScoresPath,
+  buildCalibrationTabs,
   type CalibrationUnitDirectory,
   exportScoresJob,
   findOfficeLabel,
-  appraisalScoresPath,
-  screeningSubject,
-  buildCalibrationTabs,
   listOfficeUnitIds,
+  screeningSubject,
 } from '../calibration.ts'
-import {noRoundPage, type CalibrationContext, loadScoresContext} from '../round-read.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
-import {type ScreeningOpinionRow, listScreeningOpinions, screenableAppraisalStates, findVisibleScreening} from '../screening/index.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {type CalibrationContext, loadScoresContext, noRoundPage} from '../round-selection.ts'
+import {
+  findVisibleScreening,
+  listScreeningOpinions,
+  type ScreeningOpinionRow,
+  screenableAppraisalStates,
+} from '../screening/index.ts'
 import {formatScoreHundredths, visibleScoresCondition} from '../spread/index.ts'
 import {appraisalScoresListSource} from './scores.source.ts'
-import {listAppraisalScores, findReadableAppraisalIds, type AppraisalScoreRow} from './scores.store.ts'
+import {type AppraisalScoreRow, findReadableAppraisalIds, listAppraisalScores} from './scores.store.ts'
 import {appraisalScoresSheet} from './scores-sheet.ts'
 
 const pageSize = 50
@@ -55,7 +60,8 @@ function scoresPage(read: ScoresPageData, {asked: params, reader}: CalibrationCo
   const fields = {round: round.id, unit, grade}
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
-  const next = rows.length > pageSize && last ? withQuery(appraisalScoresPath, {...fields, after: formatCursor(last)}) : null
+  const next =
+    rows.length > pageSize && last ? withQuery(appraisalScoresPath, {...fields, after: formatCursor(last)}) : null
   const title = t('calibration.scores.title')
   const office = findOfficeLabel(directory, unit)
   const payload = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
@@ -135,7 +141,9 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const query = {roundId: round.id, units, grade, officialId: actor.officialId}
   const readRows = (limit: number, after: Cursor | null = null) =>
     listAppraisalScores(db, visibleScoresCondition(ability, screens), {...query, after, limit})
-  const list = await arrangeList(ctx, appraisalScoresListSource({round, directory, readRows}, reading.reader.t), {pageSize})
+  const list = await arrangeList(ctx, appraisalScoresListSource({round, directory, readRows}, reading.reader.t), {
+    pageSize,
+  })
   const rows = list.rows ?? (await readRows(pageSize + 1, after))
   const screening = await findVisibleScreening(db, ability, round.id)
   const read = {

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {agencyColumn, type UnitDirectory} from '#modules/personnel'
 import type {ListColumn, ListSource} from '#services/lists'
 import {parseRatingBands} from '../../round/round.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import type {AppraisalScoreRow} from './scores.store.ts'
 
 const scoreFields = {results: 'resultsScore', behaviour: 'behaviourScore', score: 'score'} as const
@@ -15,7 +15,10 @@ type ScoresRead = {
   readRows(limit: number): Promise<AppraisalScoreRow[]>
 }
 
-export const appraisalScoresListSource = ({round, directory, readRows}: ScoresRead, t: Translate): ListSource<AppraisalScoreRow> => ({
+export const appraisalScoresListSource = (
+  {round, directory, readRows}: ScoresRead,
+  t: Translate,
+): ListSource<AppraisalScoreRow> => ({
   columns: [
     {
       name: 'name',

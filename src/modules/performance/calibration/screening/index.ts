@@ -7,10 +7,10 @@ export {loadScreeningView} from './screening.page.ts'
 export {appraisalScreeningRoutes} from './screening.routes.ts'
 export {
   countObjectedAppraisals,
-  hasUndecidedListObjection,
-  hasScreeningOpinion,
-  type ScreeningOpinionRow,
-  listScreeningOpinions,
   findVisibleScreening,
+  hasScreeningOpinion,
+  hasUndecidedListObjection,
+  listScreeningOpinions,
+  type ScreeningOpinionRow,
 } from './screening.store.ts'
-export {roundScreeningPath, screeningCommitteeKind, screenableAppraisalStates} from './screening.ts'
+export {roundScreeningPath, screenableAppraisalStates, screeningCommitteeKind} from './screening.ts'

@@ -18,7 +18,11 @@ type Screening = {screenedOn: Day; screening: string}
 export async function saveRoundScreening(tx: Tx, round: AppraisalRoundTable, input: Screening): Promise<void> {
   await appraisalRounds.change(tx, round, input, 'screening-recorded')
   if (await hasUndecidedListObjection(tx.db, round.id)) return
-  const count = await markImportedResultsReleased(tx.db, round.id, input.screenedOn > round.endsOn ? input.screenedOn : round.endsOn)
+  const count = await markImportedResultsReleased(
+    tx.db,
+    round.id,
+    input.screenedOn > round.endsOn ? input.screenedOn : round.endsOn,
+  )
   if (count === 0) return
   await syncAppraisalRoundState(tx, await appraisalRounds.locked(tx, round.id, null), 'results-told', {count})
   await addResultsToPersonnelFiles(tx, round)
@@ -38,7 +42,12 @@ export async function recordRoundScreening(tx: Tx, id: string, input: Screening,
  * Copies the screening entered in a salary round to its appraisal rounds. Except for the main round (`mainId`), a round
  * that already has a screening keeps it.
  */
-export async function copyScreeningToAppraisalRounds(tx: Tx, ids: readonly string[], mainId: string | undefined, input: Screening) {
+export async function copyScreeningToAppraisalRounds(
+  tx: Tx,
+  ids: readonly string[],
+  mainId: string | undefined,
+  input: Screening,
+) {
   if ((await listDisabledModules(tx.db, tx.today)).includes('performance')) return
   for (const id of ids) {
     const round = await appraisalRounds.locked(tx, id, null)

@@ -1,4 +1,4 @@
-import {can, hasChangedFields, type EventExtras, type Tx, translator} from '#core'
+import {can, type EventExtras, hasChangedFields, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {committeesOfKind, listRecentHeldMeetings} from '#modules/committee'
 import {bangkokDay} from '#thai'
@@ -16,17 +16,17 @@ import {screeningSubject} from '../calibration.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 import {saveRoundScreening} from './round-screening.actions.ts'
 import {
-  findFirstScoringTime,
-  lockScreeningOpinion,
-  lockScreening,
-  findAppraiseeName,
-  listScreeningOpinions,
-  individualScreeningOpinions,
-  roundScreeningOpinions,
   appraisalScreenings,
+  findAppraiseeName,
+  findFirstScoringTime,
   findVisibleScreening,
+  individualScreeningOpinions,
+  listScreeningOpinions,
+  lockScreening,
+  lockScreeningOpinion,
+  roundScreeningOpinions,
 } from './screening.store.ts'
-import {screeningObjectionAnswers, screeningCommitteeKind, screenableAppraisalStates} from './screening.ts'
+import {screenableAppraisalStates, screeningCommitteeKind, screeningObjectionAnswers} from './screening.ts'
 
 export const screeningCommitteeFields = {committeeId: field.reference()}
 type ScreeningInput = VersionedInput<typeof screeningCommitteeFields>
@@ -56,9 +56,15 @@ type AnswerInput = VersionedInput<typeof screeningAnswerFields>
  * Names the committee that screens a round. It can be replaced as long as it has given no opinion.
  * @throws Refusal invalid, conflict
  */
-export async function assignScreeningCommittee(tx: Tx, roundId: string, {committeeId, version}: ScreeningInput): Promise<void> {
+export async function assignScreeningCommittee(
+  tx: Tx,
+  roundId: string,
+  {committeeId, version}: ScreeningInput,
+): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open')
-  const committee = (await committeesOfKind(tx.db, tx.ability, screeningCommitteeKind)).find(({id}) => id === committeeId)
+  const committee = (await committeesOfKind(tx.db, tx.ability, screeningCommitteeKind)).find(
+    ({id}) => id === committeeId,
+  )
   if (!committee) throw invalidField('committeeId', 'form.choiceUnknown')
   const before = await lockScreening(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
@@ -94,7 +100,11 @@ export async function recordScreeningOpinion(tx: Tx, roundId: string, input: Opi
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !screenableAppraisalStates.includes(form.state)) throw conflict('calibration.problem.notScored')
   // Skip the date check for an imported total, because its time of entry is not the time at which it was scored.
-  const scoredAt = form ? (isImportedAppraisal(form) ? null : form.scoredAt) : await findFirstScoringTime(tx.db, roundId)
+  const scoredAt = form
+    ? isImportedAppraisal(form)
+      ? null
+      : form.scoredAt
+    : await findFirstScoringTime(tx.db, roundId)
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
   const about = {appraisalId: form?.id ?? null, unitId: form ? null : input.unit}

@@ -4,9 +4,9 @@ import {fullName} from '#thai'
 import type {PageReader} from '#web'
 import {roundSubject} from '../../round/round.ts'
 import {type CalibrationUnitDirectory, findOfficeLabel, screeningSubject} from '../calibration.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import {listOpinionsForReader, type ScreeningOpinionRow, findVisibleScreening} from './screening.store.ts'
+import {findVisibleScreening, listOpinionsForReader, type ScreeningOpinionRow} from './screening.store.ts'
 import {screeningAnswerPath, screeningOpinionsPath, screeningPath} from './screening.ts'
 
 type ScreeningPageData = {
@@ -18,7 +18,11 @@ type ScreeningPageData = {
 }
 
 /** What an opinion is about: an official, an office or the whole list. */
-const describeOpinionSubject = (row: ScreeningOpinionRow, directory: CalibrationUnitDirectory, {t}: PageReader): string => {
+const describeOpinionSubject = (
+  row: ScreeningOpinionRow,
+  directory: CalibrationUnitDirectory,
+  {t}: PageReader,
+): string => {
   const {title, firstName, surname} = row
   if (title !== null && firstName !== null && surname !== null) return fullName({title, firstName, surname})
   return findOfficeLabel(directory, row.unitId) ?? t('calibration.opinion.all')
@@ -50,7 +54,8 @@ function buildScreeningView({round, screening, committee, opinions, directory}: 
               reason: row.answerReason ?? '',
             }),
       correct: canEdit && row.answer !== null ? screeningAnswerPath(round.id, row.id) : null,
-      withdraw: opines && (canEdit || row.answer === null) ? `${screeningOpinionsPath(round.id)}/${row.id}/withdrawal` : null,
+      withdraw:
+        opines && (canEdit || row.answer === null) ? `${screeningOpinionsPath(round.id)}/${row.id}/withdrawal` : null,
       answer: canEdit && row.agrees === 0 && row.answer === null ? screeningAnswerPath(round.id, row.id) : null,
     })),
   }

@@ -3,26 +3,43 @@ import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {committeesOfKind, listRecentHeldMeetings} from '#modules/committee'
 import {unitDirectory} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, loadById, buildTranslatedOptions, parseQueryParams, type Routes, withQuery} from '#web'
+import {
+  buildTranslatedOptions,
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  parseQueryParams,
+  type Routes,
+  withQuery,
+} from '#web'
 import {problemAt} from '#web/fields'
 import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
 import {optionsByName} from '../../forms.ts'
 import {appraisalRounds} from '../../round/round.store.ts'
 import {appraisalsCrumb, roundName, roundPath} from '../../round/round.ts'
-import {findOfficeLabel, screeningSubject, scoreDistributionPath} from '../calibration.ts'
-import {requireEditableCalibrationRound, requireCalibrationRound} from '../round-read.ts'
+import {findOfficeLabel, scoreDistributionPath, screeningSubject} from '../calibration.ts'
+import {requireCalibrationRound, requireEditableCalibrationRound} from '../round-selection.ts'
 import {recordRoundScreening} from './round-screening.actions.ts'
 import {
-  screeningAnswerFields,
   answerScreeningOpinion,
   assignScreeningCommittee,
-  screeningOpinionFields,
   recordScreeningOpinion,
+  screeningAnswerFields,
   screeningCommitteeFields,
+  screeningOpinionFields,
   withdrawScreeningOpinion,
 } from './screening.actions.ts'
-import {listOpinionsForReader, findAppraiseeName, findVisibleScreening} from './screening.store.ts'
-import {screeningAnswerPath, screeningObjectionAnswers, screeningOpinionsPath, roundScreeningPath, screeningCommitteeKind, screeningPath} from './screening.ts'
+import {findAppraiseeName, findVisibleScreening, listOpinionsForReader} from './screening.store.ts'
+import {
+  roundScreeningPath,
+  screeningAnswerPath,
+  screeningCommitteeKind,
+  screeningObjectionAnswers,
+  screeningOpinionsPath,
+  screeningPath,
+} from './screening.ts'
 
 export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
@@ -123,7 +140,13 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
     adapt: ({row}) => (row.answer === null ? {reason: null} : {}),
     values: ({row}) => row,
     widgets: ({row}, t) => ({
-      answer: {options: buildTranslatedOptions(screeningObjectionAnswers, `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`, t)},
+      answer: {
+        options: buildTranslatedOptions(
+          screeningObjectionAnswers,
+          `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`,
+          t,
+        ),
+      },
     }),
     version: ({row}) => row.version,
     page: ({row}) => ({lead: row.opinion ?? ''}),

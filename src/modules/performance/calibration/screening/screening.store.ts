@@ -73,7 +73,11 @@ export async function listOpinionsForReader(
   })
 }
 
-export const lockScreeningOpinion = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
+export const lockScreeningOpinion = (
+  db: Writer,
+  roundId: string,
+  id: string,
+): Promise<AppraisalOpinionTable | undefined> =>
   lockRow(
     db,
     db.selectFrom('appraisalOpinion').selectAll().where('id', '=', id).where('roundId', '=', roundId),

@@ -11,7 +11,8 @@ export const screeningCommitteeKind = 'screening'
 export const screeningPath = (roundId: string): string => `${roundPath(roundId)}/screening`
 export const roundScreeningPath = (roundId: string): string => `${screeningPath(roundId)}/result`
 export const screeningOpinionsPath = (roundId: string): string => `${roundPath(roundId)}/opinions`
-export const screeningAnswerPath = (roundId: string, id: string): string => `${screeningOpinionsPath(roundId)}/${id}/answer`
+export const screeningAnswerPath = (roundId: string, id: string): string =>
+  `${screeningOpinionsPath(roundId)}/${id}/answer`
 
 /**
  * The possible decisions on an objection. With 'kept' the score stands; with 'reconsidered' the appraiser must score

@@ -1,12 +1,26 @@
 import {type PageReader, pageHead, withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
-import {appraisalsPath, parseRatingBands, roundName, roundPath, getRoundScheme} from '../../round/round.ts'
+import {appraisalsPath, getRoundScheme, parseRatingBands, roundName, roundPath} from '../../round/round.ts'
 import type {RatingBand} from '../../round/scheme.ts'
-import {type CalibrationUnitDirectory, type CalibrationGrouping, calibrationGroupings, appraisalScoresPath, scoreDistributionPath, buildCalibrationTabs} from '../calibration.ts'
-import type {CalibrationContext} from '../round-read.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
+import {
+  appraisalScoresPath,
+  buildCalibrationTabs,
+  type CalibrationGrouping,
+  type CalibrationUnitDirectory,
+  calibrationGroupings,
+  scoreDistributionPath,
+} from '../calibration.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import type {CalibrationContext} from '../round-selection.ts'
 import type {ScreeningView} from '../screening/index.ts'
-import {buildHistogramColumns, histogramColumnWidth, type ScoreCount, type ScoreDistribution, buildStackedBarSegments, calculateScoreDistribution} from './spread.ts'
+import {
+  buildHistogramColumns,
+  buildStackedBarSegments,
+  calculateScoreDistribution,
+  histogramColumnWidth,
+  type ScoreCount,
+  type ScoreDistribution,
+} from './spread.ts'
 
 /** The dimensions of the score histogram, in SVG units. */
 const width = 640
@@ -77,7 +91,14 @@ function unitGroups({counts, directory, round}: GroupingInput, bands: readonly R
   return [...directory.values()].flatMap(({id, label}) => {
     const own = byOffice.get(id)
     return own
-      ? [{id, name: label, href: withQuery(appraisalScoresPath, {round: round.id, unit: id}), ...calculateScoreDistribution(own, bands)}]
+      ? [
+          {
+            id,
+            name: label,
+            href: withQuery(appraisalScoresPath, {round: round.id, unit: id}),
+            ...calculateScoreDistribution(own, bands),
+          },
+        ]
       : []
   })
 }
@@ -85,10 +106,17 @@ function unitGroups({counts, directory, round}: GroupingInput, bands: readonly R
 type AssessorRef = Pick<ScoreCount, 'who' | 'office'>
 
 /** The scores given by each assessor, those furthest from the mean of all first. */
-export function groupScoresByAssessor(counts: readonly ScoreCount[], bands: readonly RatingBand[]): (ScoreDistribution & AssessorRef)[] {
+export function groupScoresByAssessor(
+  counts: readonly ScoreCount[],
+  bands: readonly RatingBand[],
+): (ScoreDistribution & AssessorRef)[] {
   const all = calculateScoreDistribution(counts, bands).mean
   return [...Map.groupBy(counts, ({who, office}) => `${who ?? ''} ${office ?? ''}`).values()]
-    .map((own) => ({who: own[0]?.who ?? null, office: own[0]?.office ?? null, ...calculateScoreDistribution(own, bands)}))
+    .map((own) => ({
+      who: own[0]?.who ?? null,
+      office: own[0]?.office ?? null,
+      ...calculateScoreDistribution(own, bands),
+    }))
     .sort((a, b) => Math.abs(b.mean - all) - Math.abs(a.mean - all) || (a.who ?? '').localeCompare(b.who ?? ''))
 }
 
@@ -117,7 +145,10 @@ export function buildScoreGroups(
  * Builds the page `/appraisal/calibration`, which shows the distribution of a round's scores over the ratings, by
  * office or by appraiser.
  */
-export function scoreDistributionPage(read: ScoreDistributionPageData, {asked: params, reader, rounds}: CalibrationContext) {
+export function scoreDistributionPage(
+  read: ScoreDistributionPageData,
+  {asked: params, reader, rounds}: CalibrationContext,
+) {
   const {round, counts, forms} = read
   const {ability, t} = reader
   const bands = parseRatingBands(round)

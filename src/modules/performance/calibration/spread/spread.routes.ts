@@ -6,10 +6,10 @@ import type {Ctx, Routes} from '#web'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {exportScoreDistributionJob, scoreDistributionPath} from '../calibration.ts'
-import {noRoundPage, loadScoresContext} from '../round-read.ts'
+import {loadScoresContext, noRoundPage} from '../round-selection.ts'
 import {loadScreeningView} from '../screening/index.ts'
 import {groupScoresByAssessor, maxAssessorsShown, scoreDistributionPage} from './spread.page.ts'
-import {countRoundAppraisals, countAppraisalScores} from './spread.store.ts'
+import {countAppraisalScores, countRoundAppraisals} from './spread.store.ts'
 import {scoreDistributionSheet} from './spread-sheet.ts'
 
 /**
@@ -39,7 +39,8 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('spread', reading.reader)}
   const of = {roundId: round.id, all: screens}
   const counts = await countAppraisalScores(db, ability, {...of, by: params.by})
-  const shown = params.by === 'assessor' ? groupScoresByAssessor(counts, parseRatingBands(round)).slice(0, maxAssessorsShown) : []
+  const shown =
+    params.by === 'assessor' ? groupScoresByAssessor(counts, parseRatingBands(round)).slice(0, maxAssessorsShown) : []
   const directory = await unitDirectory(db)
   const read = {
     round,

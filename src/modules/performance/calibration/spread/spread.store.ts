@@ -1,6 +1,6 @@
 // Counts the scores of a round in the database, for the charts.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, type Reader, canOnMatchingRows, visible} from '#core'
+import {type Ability, cached, canOnMatchingRows, type Reader, visible} from '#core'
 import {histogramColumnWidth, type ScoreCount} from './spread.ts'
 
 /**

@@ -22,7 +22,10 @@ export type ScoreDistribution = {count: number; mean: number; grades: number[]}
 
 type Counted = Pick<ScoreCount, 'grade' | 'count' | 'sum'>
 
-export function calculateScoreDistribution(counts: readonly Counted[], bands: readonly RatingBand[]): ScoreDistribution {
+export function calculateScoreDistribution(
+  counts: readonly Counted[],
+  bands: readonly RatingBand[],
+): ScoreDistribution {
   const count = counts.reduce((total, each) => total + each.count, 0)
   const sum = counts.reduce((total, each) => total + each.sum, 0)
   const grades = bands.map(({grade}) =>

@@ -1,12 +1,18 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import {pageHead, buildPager, withQuery} from '#web'
-import {appraisalSubject, appraisalFormPath} from '../../appraisal/appraisal.ts'
+import {buildPager, pageHead, withQuery} from '#web'
+import {appraisalFormPath, appraisalSubject} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, roundName} from '../../round/round.ts'
-import {type CalibrationUnitDirectory, findOfficeLabel, appraisalProgressPath, bulkPaperSignaturesPath, pendingAppraisalsPath} from '../calibration.ts'
-import type {CalibrationContext} from '../round-read.ts'
-import type {CalibrationRound} from '../rounds-followed.store.ts'
-import {getAppraisalStepDueDate, isAppraisalStepOverdue, paperSignaturePermissions, appraisalSteps} from '../step.ts'
+import {
+  appraisalProgressPath,
+  bulkPaperSignaturesPath,
+  type CalibrationUnitDirectory,
+  findOfficeLabel,
+  pendingAppraisalsPath,
+} from '../calibration.ts'
+import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import type {CalibrationContext} from '../round-selection.ts'
+import {appraisalSteps, getAppraisalStepDueDate, isAppraisalStepOverdue, paperSignaturePermissions} from '../step.ts'
 import type {PendingAppraisalRow} from './waiting.store.ts'
 import {formatNextActorName, getNextActorOfficialId} from './waiting.ts'
 
@@ -39,7 +45,10 @@ export function pendingAppraisalsPage(
   const shown = rows.slice(0, pendingAppraisalsPageSize)
   const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
   const fields = {round: round.id, step, unit}
-  const next = rows.length > pendingAppraisalsPageSize ? withQuery(pendingAppraisalsPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
+  const next =
+    rows.length > pendingAppraisalsPageSize
+      ? withQuery(pendingAppraisalsPath, {...fields, after: shown.at(-1)?.id ?? null})
+      : null
   const office = findOfficeLabel(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
   const late = isAppraisalStepOverdue(step, round, today)

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, pluckIds, notFound, once} from '#lib'
+import {forbidden, notFound, once, pluckIds} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {exportRoutes} from '#services/exports'
@@ -7,15 +7,24 @@ import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, withQuery} from '#web'
 import {requiredTickedIds} from '#web/fields'
-import {recordReviewOnPaper, recordAcknowledgementOnPaper} from '../../appraisal/appraisal.actions.ts'
+import {recordAcknowledgementOnPaper, recordReviewOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, parseAppraisalVersions} from '../../appraisal/appraisal.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
-import {exportPendingAppraisalsJob, bulkPaperSignaturesPath, listOfficeUnitIds, pendingAppraisalsPath} from '../calibration.ts'
-import {canSeeAppraisalProgress, noRoundPage, loadCalibrationContext} from '../round-read.ts'
+import {
+  bulkPaperSignaturesPath,
+  exportPendingAppraisalsJob,
+  listOfficeUnitIds,
+  pendingAppraisalsPath,
+} from '../calibration.ts'
+import {canSeeAppraisalProgress, loadCalibrationContext, noRoundPage} from '../round-selection.ts'
 import {findReadableAppraisalIds} from '../scores/index.ts'
 import {paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
-import {pendingAppraisalsPageSize, pendingAppraisalsPage} from './waiting.page.ts'
-import {type AppraisalAwaitingSignature, listAppraisalsAwaitingSignature, listAppraisalsPendingAtStep} from './waiting.store.ts'
+import {pendingAppraisalsPage, pendingAppraisalsPageSize} from './waiting.page.ts'
+import {
+  type AppraisalAwaitingSignature,
+  listAppraisalsAwaitingSignature,
+  listAppraisalsPendingAtStep,
+} from './waiting.store.ts'
 import {getNextActorOfficialId} from './waiting.ts'
 import {pendingAppraisalsSheet} from './waiting-sheet.ts'
 
@@ -48,7 +57,13 @@ async function loadWaiting(ctx: Ctx, deps: Deps) {
   const directory = await unitDirectory(db)
   const {unit, step, after} = params
   const units = unit === null ? null : listOfficeUnitIds(directory, unit)
-  const rows = await listAppraisalsPendingAtStep(db, ability, {roundId: round.id, step, units, after, limit: pendingAppraisalsPageSize + 1})
+  const rows = await listAppraisalsPendingAtStep(db, ability, {
+    roundId: round.id,
+    step,
+    units,
+    after,
+    limit: pendingAppraisalsPageSize + 1,
+  })
   const readable = await findReadableAppraisalIds(db, ability, pluckIds(rows))
   const waitedFor = rows.flatMap((row) => getNextActorOfficialId(step, row) ?? [])
   const withAccount = new Set(await officialsWithAccount(db, waitedFor))
@@ -109,12 +124,21 @@ async function loadBulkSignatureContext(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {round, asked: query, reader} = await loadCalibrationContext(ctx, deps, 'progress')
   const step: SignedAppraisalStep = query.step === 'review' ? 'review' : 'acknowledge'
-  if (!canSeeAppraisalProgress(ability) || !canSome(ability, paperSignaturePermissions[step], appraisalSubject)) throw forbidden()
+  if (!canSeeAppraisalProgress(ability) || !canSome(ability, paperSignaturePermissions[step], appraisalSubject))
+    throw forbidden()
   if (!round && ctx.method === 'POST') throw notFound()
   const {unit, after} = query
   const rows = once(async () => {
     const units = unit === null ? null : listOfficeUnitIds(await unitDirectory(deps.db), unit)
-    return round ? listAppraisalsAwaitingSignature(deps.db, ability, {roundId: round.id, step, units, after, limit: pendingAppraisalsPageSize}) : []
+    return round
+      ? listAppraisalsAwaitingSignature(deps.db, ability, {
+          roundId: round.id,
+          step,
+          units,
+          after,
+          limit: pendingAppraisalsPageSize,
+        })
+      : []
   })
   return {roundId: round?.id ?? null, step, unit, after, rows, reader}
 }

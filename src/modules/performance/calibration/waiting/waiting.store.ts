@@ -3,7 +3,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 import {hasUnagreedIndicators} from '../progress/index.ts'
-import {paperSignaturePermissions, type SignedAppraisalStep, type AppraisalStep} from '../step.ts'
+import {type AppraisalStep, paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
 
 const states: Record<AppraisalStep, AppraisalState[]> = {
   agree: ['under-way'],
@@ -22,10 +22,20 @@ function pendingStepCondition(step: AppraisalStep): Expression<SqlBool> {
  * The filter for pending appraisals. `units` limits the list to these units, and `after` is the ID of the last
  * appraisal on the previous page.
  */
-export type PendingAppraisalsQuery = {roundId: string; step: AppraisalStep; units: string[] | null; after: string | null; limit: number}
+export type PendingAppraisalsQuery = {
+  roundId: string
+  step: AppraisalStep
+  units: string[] | null
+  after: string | null
+  limit: number
+}
 
 /** Lists the appraisals pending at a step, each with the names or positions of its superiors. */
-export const listAppraisalsPendingAtStep = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: PendingAppraisalsQuery) =>
+export const listAppraisalsPendingAtStep = (
+  db: Reader,
+  ability: Ability,
+  {roundId, step, units, after, limit}: PendingAppraisalsQuery,
+) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

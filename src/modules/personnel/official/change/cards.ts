@@ -36,6 +36,10 @@ export function listFieldsOutsideCards(cards: readonly PersonnelFileCard[]): str
 }
 
 /** Completes what a short form sent with the stored values of all other fields, as the whole form would send them. */
-export function fillOmittedCardFields(body: OfficialFormBody, cards: readonly PersonnelFileCard[], stored: FormValues): void {
+export function fillOmittedCardFields(
+  body: OfficialFormBody,
+  cards: readonly PersonnelFileCard[],
+  stored: FormValues,
+): void {
   for (const name of listFieldsOutsideCards(cards)) body[name] = String(stored[name] ?? '')
 }

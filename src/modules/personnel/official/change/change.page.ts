@@ -13,15 +13,15 @@ import {
   type ShownForm,
   withQuery,
 } from '#web'
-import type {RequestedCorrection} from '../../asks.ts'
+import type {RequestedCorrection} from '../../requested-correction.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
 import {loggedOfficialFields} from '../official-correction.ts'
-import {readOfficialField, type OfficialRow} from '../official-row.ts'
+import {type OfficialRow, readOfficialField} from '../official-row.ts'
 import {hideUnneededConfirmation} from '../unusual.ts'
 import type {PersonnelFileCard} from './cards.ts'
 import {readOfficialForm} from './form.ts'
-import {officialCorrectionSections, newOfficialSections, type OfficialFormSection} from './official.fields.ts'
+import {newOfficialSections, type OfficialFormSection, officialCorrectionSections} from './official.fields.ts'
 
 type FormContext = {ability: Ability; directory: UnitDirectory; lang: Lang; today: string}
 
@@ -55,7 +55,12 @@ export type ConcurrentOfficialEdit = {who: string; at: string} | null
 
 export function officialCorrectionPage(
   row: OfficialRow,
-  context: FormContext & {maskedId: string | null; meanwhile: ConcurrentOfficialEdit; asks: RequestedCorrection | null; cards: PersonnelFileCard[]},
+  context: FormContext & {
+    maskedId: string | null
+    meanwhile: ConcurrentOfficialEdit
+    asks: RequestedCorrection | null
+    cards: PersonnelFileCard[]
+  },
   {form, state: formState}: ShownForm,
 ) {
   const {lang, maskedId, asks, cards} = context
@@ -78,7 +83,13 @@ export function officialCorrectionPage(
   }
 }
 
-function formParts(sections: OfficialFormSection[], whole: FormModel, formState: FormState, t: Translate, isShort = false) {
+function formParts(
+  sections: OfficialFormSection[],
+  whole: FormModel,
+  formState: FormState,
+  t: Translate,
+  isShort = false,
+) {
   const form = hideUnneededConfirmation(whole, formState)
   const modelsOf = (fields: object) => form.list.filter(({name}) => name in fields)
   return {

@@ -33,7 +33,8 @@ type Circumstances = Pick<
  * The parsed form of an official. A null `nationalId` keeps the stored ID, and a null `retiresOn` is calculated from
  * the birth date.
  */
-export type ParsedOfficialForm = Omit<ParsedOfficial, 'nationalId'> & Circumstances & {nationalId: string | null; sex?: Sex | null}
+export type ParsedOfficialForm = Omit<ParsedOfficial, 'nationalId'> &
+  Circumstances & {nationalId: string | null; sex?: Sex | null}
 
 export type OfficialFormBody = Record<string, string | string[]>
 
@@ -123,7 +124,11 @@ function messageOf(problem: Message, hint: Message | null): Message {
 type BasicDetails = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: ParsedOfficial[Field] | undefined}
 
 /** Probation, absence and similar fields apply only to civil servants, and are dropped for others. */
-function readCircumstances(body: OfficialFormBody, known: BasicDetails, today: Day): {values: Circumstances; problems: Problem[]} {
+function readCircumstances(
+  body: OfficialFormBody,
+  known: BasicDetails,
+  today: Day,
+): {values: Circumstances; problems: Problem[]} {
   const read = circumstances.safeParse({...body})
   if (!read.success) return {values: emptyCircumstances, problems: zodProblems(read.error)}
   const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {personTitles} from '#thai'
-import {type Fields, field, buildTranslatedOptions, plainOptions} from '#web'
+import {buildTranslatedOptions, type Fields, field, plainOptions} from '#web'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
@@ -119,7 +119,11 @@ export const newOfficialSections: OfficialFormSection[] = [
 ]
 
 /** The national id is not shown and can only be replaced. */
-const nationalId = rawField('text', {...personalDetailFields.nationalId.widget, optional: true, help: 'official.help.nationalIdKept'})
+const nationalId = rawField('text', {
+  ...personalDetailFields.nationalId.widget,
+  optional: true,
+  help: 'official.help.nationalIdKept',
+})
 
 const orderNumber = rawField('text', {max: 200, label: 'identity.removal.order'})
 

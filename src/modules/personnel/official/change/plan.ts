@@ -4,10 +4,17 @@ import type {Problem} from '#lib'
 import {type Day, plainNumber, sameText} from '#thai'
 import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
-import {recalculateOfficialColumns, deriveOfficialColumns, readOfficialField, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
+import {
+  deriveOfficialColumns,
+  type OfficialRow,
+  type OfficialValues,
+  postingFields,
+  readOfficialField,
+  recalculateOfficialColumns,
+} from '../official-row.ts'
 import {resolveOfficialStatus, toStoredOfficialStatus} from '../official-status.ts'
 import type {ParsedOfficialForm} from './form.ts'
-import {type DatedChangeInput, type datedChangeSchema, planDatedRow, type PlannedDatedRow} from './step.ts'
+import {type DatedChangeInput, type datedChangeSchema, type PlannedDatedRow, planDatedRow} from './step.ts'
 
 type ChangesByKind = Record<DatedKind, DatedChangeInput>
 

@@ -75,7 +75,8 @@ function planChange(context: StepContext, current: OfficialDatedRow) {
   const {asked: params, today, rows, enteredOn} = context
   const {since} = params
   if (since === null) return fieldProblem(context, 'Since', 'official.file.sinceMissing')
-  if (since > addYears(today, maxYearsAhead)) return fieldProblem(context, 'Since', 'official.file.sinceAhead', {day: since})
+  if (since > addYears(today, maxYearsAhead))
+    return fieldProblem(context, 'Since', 'official.file.sinceAhead', {day: since})
   if (since < enteredOn) return fieldProblem(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
   const isOvertaken = current.validFrom !== null && since < current.validFrom
   if (isOvertaken && context.kind !== 'salary')

@@ -1,7 +1,7 @@
 // What HR can start from a personnel file: a short form for each card, and the orders that concern one person.
 import {type Ability, can, canSome, type Translate} from '#core'
 import {newOrderForOfficialPath} from '../../order/order.ts'
-import {type PersonnelFileCard, cardFormPath} from '../change/index.ts'
+import {cardFormPath, type PersonnelFileCard} from '../change/index.ts'
 import {civilServant, officialPath} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
@@ -30,7 +30,8 @@ export function buildPersonnelFileActions(row: OfficialRow, ability: Ability, t:
       followUp: link('followUp'),
     },
     changeMenu: inMenu.map((item) => ({...item, icon: 'pencil'})),
-    orderMenu: canSome(ability, 'draft', 'Order') && !isDepartedStatus(resolveOfficialStatus(row)) ? orderLinks(row, t) : [],
+    orderMenu:
+      canSome(ability, 'draft', 'Order') && !isDepartedStatus(resolveOfficialStatus(row)) ? orderLinks(row, t) : [],
   }
 }
 

@@ -7,12 +7,19 @@ import {confirmButton, type Fact, fact} from '#web'
 import {probationEvaluationPath} from '../../probation/probation.ts'
 import type {OfficialDatedRow} from '../../tables.ts'
 import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
-import {officialPath, formatPositionName} from '../official.ts'
+import {formatPositionName, officialPath} from '../official.ts'
 import {isDepartureStatusRow, listWithdrawableDatedRows} from '../official-correction.ts'
 import type {DatedKind, DatedRows, StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
-import {type ServiceBreak, listServiceBreaksFromFile, filterServiceBreaksSince, adjustStartForServiceBreaks, findOngoingServiceBreak, monthsBetween} from '../tenure/index.ts'
+import {
+  adjustStartForServiceBreaks,
+  filterServiceBreaksSince,
+  findOngoingServiceBreak,
+  listServiceBreaksFromFile,
+  monthsBetween,
+  type ServiceBreak,
+} from '../tenure/index.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
@@ -38,7 +45,13 @@ export function buildOfficialHistoryTables({row, rows, directory}: OfficialSumma
 /** Whether the rows need a history table. A single row without a start date adds nothing to the rest of the page. */
 const hasHistory = (rows: readonly OfficialDatedRow[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
 
-function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: UnitDirectory, locale: DatedContext) {
+function tableRows(
+  officialId: string,
+  kind: DatedKind,
+  all: DatedRows,
+  directory: UnitDirectory,
+  locale: DatedContext,
+) {
   const holding = all[kind].find(({supersededAt, pending}) => supersededAt === null && pending === 0)
   return all[kind].map((each) => ({
     id: each.id,
@@ -77,7 +90,10 @@ export function describeDatedRow(
   if (kind !== 'posting' || !('unitId' in row)) return {what: '', where: null}
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const post = formatPositionName(row) || t('official.dated.noPost')
-  return {what: [post, number].filter(Boolean).join(' · '), where: unitLabelOnDate(directory, row.unitId, row.validFrom)}
+  return {
+    what: [post, number].filter(Boolean).join(' · '),
+    where: unitLabelOnDate(directory, row.unitId, row.validFrom),
+  }
 }
 
 function stateOf(row: OfficialDatedRow, isCurrent: boolean, {t}: DatedContext) {
@@ -98,7 +114,6 @@ function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: OfficialD
     t,
   )
 }
-
 
 type Locale = {lang: Lang; t: Translate}
 type CanReadField = (field: string) => boolean
@@ -160,7 +175,12 @@ function formatDuration(from: Day, to: Day, t: Translate): string {
 }
 
 /** Probation, absence and a disciplinary case, each only if the official has one. */
-export function buildOfficialFollowUpFacts(row: OfficialRow, may: CanReadField, locale: Locale, mayCorrect: boolean): Fact[] {
+export function buildOfficialFollowUpFacts(
+  row: OfficialRow,
+  may: CanReadField,
+  locale: Locale,
+  mayCorrect: boolean,
+): Fact[] {
   const {t} = locale
   const facts: Fact[] = []
   if (row.onProbationSince !== null && may('onProbationSince')) {
@@ -170,7 +190,9 @@ export function buildOfficialFollowUpFacts(row: OfficialRow, may: CanReadField, 
     facts.push(dayFact('onProbationSince', row.onProbationSince, note, locale))
   }
   if (mayCorrect && (row.onProbationSince !== null || row.probationEvaluations > 0))
-    facts.push(fact(t('probationEvaluation.many'), t('probationEvaluation.link'), {href: probationEvaluationPath(row.id)}))
+    facts.push(
+      fact(t('probationEvaluation.many'), t('probationEvaluation.link'), {href: probationEvaluationPath(row.id)}),
+    )
   if (row.absentSince !== null && may('absentSince')) {
     const cause = row.absenceExcused === null ? 'unknown' : row.absenceExcused === 1 ? 'yes' : 'no'
     facts.push(dayFact('absentSince', row.absentSince, t(`official.excused.${cause}`), locale))

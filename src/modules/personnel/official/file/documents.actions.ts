@@ -3,12 +3,27 @@
 
 import type {Deps, Tx} from '#core'
 import {invalid, invalidField, notFound, orNotFound} from '#lib'
-import {attachUploads, cleanUploads, validateUploads, filesOfRecord, removeFile, setFileCategory, storeFile} from '#services/files'
+import {
+  attachUploads,
+  cleanUploads,
+  filesOfRecord,
+  removeFile,
+  setFileCategory,
+  storeFile,
+  validateUploads,
+} from '#services/files'
 import {readSetting} from '#services/settings'
 import type {Upload} from '#web'
 import {assertCanCorrectOfficial} from '../official.actions.ts'
 import {lockVisibleOfficial} from '../official-file.store.ts'
-import {type DocumentKind, officialDocumentSubject, isPhoto, photoCategory, maxPhotoKilobytes, scanTypes} from './documents.ts'
+import {
+  type DocumentKind,
+  isPhoto,
+  maxPhotoKilobytes,
+  officialDocumentSubject,
+  photoCategory,
+  scanTypes,
+} from './documents.ts'
 
 type EncryptionDeps = Pick<Deps, 'keys'>
 type DocumentInput = {document: Upload[]; kind: DocumentKind | null}
@@ -17,7 +32,12 @@ type DocumentInput = {document: Upload[]; kind: DocumentKind | null}
  * Attaches scans to a personnel file, all or none.
  * @throws Refusal `not-found` or `forbidden`; `invalid` if no file was uploaded, or a file is too large or not a scan
  */
-export async function attachDocuments(tx: Tx, {keys}: EncryptionDeps, id: string, {document: uploads, kind}: DocumentInput) {
+export async function attachDocuments(
+  tx: Tx,
+  {keys}: EncryptionDeps,
+  id: string,
+  {document: uploads, kind}: DocumentInput,
+) {
   const owner = await lockEditableFile(tx, id)
   if (uploads.length === 0) throw invalidField('document', 'official.document.missing')
   const problems = await validateUploads(uploads, await readSetting(tx.db, 'files.megabytes', tx.today), scanTypes)
@@ -71,7 +91,8 @@ export async function replacePhoto(tx: Tx, {keys}: EncryptionDeps, id: string, u
  */
 export async function removePhoto(tx: Tx, id: string): Promise<void> {
   await lockEditableFile(tx, id)
-  for (const file of await filesOfRecord(tx.db, officialDocumentSubject, id)) if (isPhoto(file)) await removeFile(tx, file.id)
+  for (const file of await filesOfRecord(tx.db, officialDocumentSubject, id))
+    if (isPhoto(file)) await removeFile(tx, file.id)
 }
 
 /**

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {confirmButton, type FormState, field, formModel, pdfjsUrl, buildFormWidgets} from '#web'
+import {buildFormWidgets, confirmButton, type FormState, field, formModel, pdfjsUrl} from '#web'
 import {officialPath} from '../official.ts'
 import {documentKinds, scanTypes} from './documents.ts'
 import type {OfficialFile} from './read-file.ts'

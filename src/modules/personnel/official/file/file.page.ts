@@ -12,9 +12,9 @@ import {salaryCeiling} from '../../position/position-level.ts'
 import {canPrintMoveOutRecord, canPrintPersonnelRecord, isActiveMoveOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {unitLabelOnDate} from '../../unit/unit-directory.ts'
-import {filterDatedRowsAsOf, pastOfficialFields, type PastOfficial, buildPastOfficial} from '../moment/moment.file.ts'
-import {type MomentParams, momentToQueryParams, buildAsOfControls} from '../moment/moment.page.ts'
-import {formatPositionLevel, officialPath, officialsPath, formatPositionName} from '../official.ts'
+import {buildPastOfficial, filterDatedRowsAsOf, type PastOfficial, pastOfficialFields} from '../moment/moment.file.ts'
+import {buildAsOfControls, type MomentParams, momentToQueryParams} from '../moment/moment.page.ts'
+import {formatPositionLevel, formatPositionName, officialPath, officialsPath} from '../official.ts'
 import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {readOfficialField} from '../official-row.ts'
@@ -22,10 +22,10 @@ import {atWork, isDepartedStatus, resolveOfficialStatus} from '../official-statu
 import {resolveOfficialSex} from '../sex.ts'
 import {withStudyLeave} from '../study-leave.store.ts'
 import {buildPersonnelFileActions, noPersonnelFileActions} from './actions.page.ts'
-import {buildOfficialHistoryTables, buildServiceDateFacts, buildOfficialFollowUpFacts} from './dated.page.ts'
-import {buildPersonnelDocumentsPanel, buildOfficialPhotoPanel} from './documents.page.ts'
+import {buildOfficialFollowUpFacts, buildOfficialHistoryTables, buildServiceDateFacts} from './dated.page.ts'
+import {buildOfficialPhotoPanel, buildPersonnelDocumentsPanel} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
-import {collectCareerTimelineSources, buildCareerTimeline} from './timeline.page.ts'
+import {buildCareerTimeline, collectCareerTimelineSources} from './timeline.page.ts'
 
 /** A link in the menu of a personnel file. */
 type Link = {label: string; href: string}
@@ -68,7 +68,12 @@ export type PersonnelFileExtras = {revealed?: string; upload?: FormState}
  * Builds the page of a personnel file (`GET /personnel/officials/:id`). The model contains only values that the user
  * may see.
  */
-export function officialPage(file: OfficialFile, reader: PersonnelFileViewer, params: MomentParams, shown: PersonnelFileExtras = {}) {
+export function officialPage(
+  file: OfficialFile,
+  reader: PersonnelFileViewer,
+  params: MomentParams,
+  shown: PersonnelFileExtras = {},
+) {
   const page = {...buildSharedParts(file, file, null, reader, params), ...buildCurrentParts(file, reader, shown)}
   const t = translator(reader.lang)
   const frame = buildMenuAndTabs(page, t)
@@ -88,10 +93,18 @@ export function officialPage(file: OfficialFile, reader: PersonnelFileViewer, pa
 }
 
 /** Builds the read-only page of a personnel file as of a past date, with only the values known for that date. */
-export function pastOfficialPage(file: OfficialSummary, moment: RegisterMoment, reader: PersonnelFileViewer, params: MomentParams) {
+export function pastOfficialPage(
+  file: OfficialSummary,
+  moment: RegisterMoment,
+  reader: PersonnelFileViewer,
+  params: MomentParams,
+) {
   const then = buildPastOfficial(file, moment, reader.today)
   const at = {...file, row: then, rows: filterDatedRowsAsOf(file.rows, moment)}
-  const page = {...buildSharedParts(file, at, moment, reader, params), ...buildPastParts(then, at.rows.status, file.may, reader.lang)}
+  const page = {
+    ...buildSharedParts(file, at, moment, reader, params),
+    ...buildPastParts(then, at.rows.status, file.may, reader.lang),
+  }
   return {...page, ...buildMenuAndTabs(page, translator(reader.lang))}
 }
 
@@ -143,7 +156,11 @@ function buildSharedParts(
 const openYears = 3
 
 /** Builds the parts that only the current view of a personnel file has: actions, and values that have no history. */
-function buildCurrentParts(file: OfficialFile, {caller, lang, today}: PersonnelFileViewer, {revealed, upload}: PersonnelFileExtras) {
+function buildCurrentParts(
+  file: OfficialFile,
+  {caller, lang, today}: PersonnelFileViewer,
+  {revealed, upload}: PersonnelFileExtras,
+) {
   const {row, may} = file
   const t = translator(lang)
   const {ability} = caller
@@ -210,7 +227,8 @@ function valuesOfToday({row, maskedId}: OfficialFile, may: CanReadField): Record
 
 function readablePastValues(then: PastOfficial, may: CanReadField): Record<string, unknown> {
   const values: Record<string, unknown> = {}
-  for (const field of pastFields) if (may(field)) values[field] = then[field] === '' ? null : readOfficialField(then, field)
+  for (const field of pastFields)
+    if (may(field)) values[field] = then[field] === '' ? null : readOfficialField(then, field)
   return values
 }
 
@@ -264,7 +282,11 @@ function noticesOf({row, postShared, entries}: OfficialFile, may: CanReadField, 
   const ceiling = positionType && positionLevel ? salaryCeiling(positionType, positionLevel, today) : null
   if (may('salary') && salary !== null && ceiling !== null && salary > ceiling)
     texts.push(
-      t('official.notice.aboveCeiling', {salary, ceiling, level: formatPositionLevel(positionType, positionLevel) ?? ''}),
+      t('official.notice.aboveCeiling', {
+        salary,
+        ceiling,
+        level: formatPositionLevel(positionType, positionLevel) ?? '',
+      }),
     )
   const steps = entries.filter(({kind}) => kind === 'wage')
   const wage = listEntriesAsOf(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {attachedFlash, readFileName, filesOfRecord, readWholeFile} from '#services/files'
+import {attachedFlash, filesOfRecord, readFileName, readWholeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
 import {
@@ -9,8 +9,8 @@ import {
   field,
   formGroup,
   idParam,
-  plainOptions,
   parseQueryParams,
+  plainOptions,
   type Routes,
   show,
   translatorFor,
@@ -20,27 +20,27 @@ import {findFormerFileRedirect} from '../../duplicate/file-links.ts'
 import {buildExistingFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
 import {officialsByIds} from '../../order/order.store.ts'
-import {readCorrectionAnswer, loadCorrectionRequestPrefill} from '../../owner/asks-answered.ts'
 import {acceptRequestAfterCorrection} from '../../owner/owner.actions.ts'
+import {loadCorrectionRequestPrefill, readCorrectionAnswer} from '../../owner/request-answer.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
   cardsToShow,
-  fillOmittedCardFields,
-  officialCorrectionPage,
-  officialCorrectionSections,
   collectSectionFields,
+  fillOmittedCardFields,
   listFieldsOutsideCards,
   newOfficialPage,
   newOfficialSections,
+  officialCorrectionPage,
+  officialCorrectionSections,
+  officialUnitOptions,
   readOfficialForm,
   readPostHolding,
   toOfficialFormValues,
-  officialUnitOptions,
 } from '../change/index.ts'
 import {withdrawDatedRow} from '../dated-withdrawal.actions.ts'
 import {withdrawForthcomingChange} from '../forthcoming/index.ts'
 import {parseMomentParams} from '../moment/moment.page.ts'
-import {correctOfficial, createOfficial, assertCanCorrectOfficial, revealNationalId} from '../official.actions.ts'
+import {assertCanCorrectOfficial, correctOfficial, createOfficial, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
 import {datedKinds, listWithdrawableDatedRows} from '../official-correction.ts'
 import {loadOfficialDatedRows, visibleOfficial} from '../official-file.store.ts'
@@ -51,14 +51,14 @@ import {reclassifyExit} from '../reclassification.actions.ts'
 import {
   attachDocuments,
   changeDocumentKind,
-  requirePersonnelDocument,
   removeDocument,
   removePhoto,
   replacePhoto,
+  requirePersonnelDocument,
 } from './documents.actions.ts'
 import {personnelDocumentFields} from './documents.page.ts'
-import {officialDocumentSubject, isPhoto} from './documents.ts'
-import {officialPage, pastOfficialPage, type PersonnelFileExtras} from './file.page.ts'
+import {isPhoto, officialDocumentSubject} from './documents.ts'
+import {officialPage, type PersonnelFileExtras, pastOfficialPage} from './file.page.ts'
 import {readMaskedNationalId, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {recordPersonnelFileView} from './viewing.actions.ts'
 
@@ -113,13 +113,19 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const row = await withDegree(await officialToCorrect(ctx, deps))
       if (ctx.method === 'POST')
-        fillOmittedCardFields(ctx.state.body, cardsToShow(parseQueryParams(ctx).card), toOfficialFormValues(row, ctx.state.lang))
+        fillOmittedCardFields(
+          ctx.state.body,
+          cardsToShow(parseQueryParams(ctx).card),
+          toOfficialFormValues(row, ctx.state.lang),
+        )
       return row
     },
     fields: collectSectionFields(officialCorrectionSections),
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
-      ...Object.fromEntries(listFieldsOutsideCards(cardsToShow(parseQueryParams(ctx).card, problems)).map((name) => [name, null])),
+      ...Object.fromEntries(
+        listFieldsOutsideCards(cardsToShow(parseQueryParams(ctx).card, problems)).map((name) => [name, null]),
+      ),
       // The order number field appears only after validation has asked for an order and explained why.
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
     }),
@@ -136,7 +142,13 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
       const asks = await loadCorrectionRequestPrefill(ctx, deps, row.id)
       const cards = cardsToShow(parseQueryParams(ctx).card, shown.state.problems)
-      const context = {...(await contextOf(ctx, deps)), maskedId: readMaskedNationalId(deps, row), meanwhile, asks, cards}
+      const context = {
+        ...(await contextOf(ctx, deps)),
+        maskedId: readMaskedNationalId(deps, row),
+        meanwhile,
+        asks,
+        cards,
+      }
       return officialCorrectionPage(row, context, shown)
     },
     async run(tx, {id}, _, {ctx}) {

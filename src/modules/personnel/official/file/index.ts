@@ -2,5 +2,5 @@
 
 export {describeDatedRow} from './dated.page.ts'
 export {officialFileRoutes} from './file.routes.ts'
-export {readMaskedNationalId, type OfficialFile} from './read-file.ts'
+export {type OfficialFile, readMaskedNationalId} from './read-file.ts'
 export {recordPersonnelFileView} from './viewing.actions.ts'

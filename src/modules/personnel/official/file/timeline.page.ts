@@ -4,7 +4,7 @@
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
 import {certificateEvents} from '../../certificate/certificate.page.ts'
-import {type PersonnelEntry, isRowValidAsKnownOn, type RegisterMoment} from '../../entry/entry.ts'
+import {isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
 import {listStandaloneOrderEvents, mapOrderCitationsByRow} from '../../order/list/list.official.ts'
@@ -52,7 +52,10 @@ const yearText = (year: number | null, {t, lang}: Locale): string =>
     ? t('entry.timeline.noDay')
     : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
 
-function listServiceEvents({enteredOn, rows, may, moment, directory, restsOn}: TimelineSources, {t}: Locale): TimelineEntry[] {
+function listServiceEvents(
+  {enteredOn, rows, may, moment, directory, restsOn}: TimelineSources,
+  {t}: Locale,
+): TimelineEntry[] {
   const events: TimelineEntry[] = []
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
     events.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
@@ -79,14 +82,20 @@ function listServiceEvents({enteredOn, rows, may, moment, directory, restsOn}: T
   return events.filter(({on, quiet}) => on !== null || quiet !== null)
 }
 
-function describePost(row: PostingRow, {directory, restsOn}: Pick<TimelineSources, 'directory' | 'restsOn'>, t: Translate) {
+function describePost(
+  row: PostingRow,
+  {directory, restsOn}: Pick<TimelineSources, 'directory' | 'restsOn'>,
+  t: Translate,
+) {
   const post = formatPositionName(row)
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})
   return {
     what,
     note:
-      [unitLabelOnDate(directory, row.unitId, row.validFrom), number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
+      [unitLabelOnDate(directory, row.unitId, row.validFrom), number, restsOn.get(row.id)]
+        .filter(Boolean)
+        .join(' · ') || null,
   }
 }
 
@@ -94,7 +103,11 @@ const formatSupersededNote = ({supersededAt}: OfficialDatedRow, t: Translate): s
   supersededAt === null ? null : t('official.dated.supersededAt', {at: supersededAt})
 
 /** Prefixes a note with a 'forthcoming' label if the change has not taken effect yet. */
-const withPendingLabel = (note: string | null | undefined, {supersededAt, pending}: OfficialDatedRow, t: Translate): string | null =>
+const withPendingLabel = (
+  note: string | null | undefined,
+  {supersededAt, pending}: OfficialDatedRow,
+  t: Translate,
+): string | null =>
   [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
   null
 

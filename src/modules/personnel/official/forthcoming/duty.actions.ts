@@ -2,11 +2,17 @@
 // office.
 
 import {loadRecordEvents, type Reader, type RecordedEvent, readInBatches, type Tx} from '#core'
-import {endAccountSessions, revokeGrantsForEndedDuty, invalidateAbility, type EndedDuty} from '#services/accounts'
+import {type EndedDuty, endAccountSessions, invalidateAbility, revokeGrantsForEndedDuty} from '#services/accounts'
 import {endMandatesOfOfficials} from '#services/mandates'
 import {bangkokDay, type Day} from '#thai'
 import {loadServiceTimelines} from '../../departure/departure.store.ts'
-import {listMoveDates, findReachedRetirementDate, type ServiceTimeline, listOffDutyPeriods, findOffDutyStartDate} from '../../departure/departure.ts'
+import {
+  findOffDutyStartDate,
+  findReachedRetirementDate,
+  listMoveDates,
+  listOffDutyPeriods,
+  type ServiceTimeline,
+} from '../../departure/departure.ts'
 import {isDepartedStatus, offDutyStatuses} from '../official-status.ts'
 import {findOrderAuthorAccount} from '../overseer.actions.ts'
 
@@ -83,7 +89,8 @@ const describeCause = (db: Reader, officialId: string) => ({
   async enteredBy() {
     for (const {type, accountId, payload} of await loadRecordEvents(db, 'Official', officialId)) {
       const orderId = payload?.after?.orderId
-      if (dutyChangeEventPattern.test(type) && (accountId || orderId)) return accountId ?? findOrderAuthorAccount(db, String(orderId))
+      if (dutyChangeEventPattern.test(type) && (accountId || orderId))
+        return accountId ?? findOrderAuthorAccount(db, String(orderId))
     }
     return null
   },

@@ -4,20 +4,20 @@ import {type Tx, transact} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {OfficialDatedRow} from '../../tables.ts'
-import {buildOfficialEvent, assertCanCorrectOfficial} from '../official.actions.ts'
+import {assertCanCorrectOfficial, buildOfficialEvent} from '../official.actions.ts'
 import {lockOfficials} from '../official-batch.store.ts'
 import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
 import {
   activateDatedRows,
   type DatedKind,
   type DatedRows,
+  listOfficialsWithDueChanges,
   loadOfficialDatedRows,
   lockVisibleOfficial,
-  listOfficialsWithDueChanges,
   supersedeDatedRows,
   updateOfficial,
 } from '../official-file.store.ts'
-import {recalculateOfficialColumns, readOfficialField, type OfficialRow} from '../official-row.ts'
+import {type OfficialRow, readOfficialField, recalculateOfficialColumns} from '../official-row.ts'
 import {endRolesAfterDeparture, officialsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
@@ -36,7 +36,11 @@ export async function applyDueOfficialChanges(tx: Tx, officialId: string): Promi
 }
 
 /** Returns the official's row with the posting, salary and status that are in force today. */
-export function buildCurrentOfficialRow(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
+export function buildCurrentOfficialRow(
+  row: OfficialRow,
+  rows: DatedRows,
+  {today, now}: Pick<Tx, 'today' | 'now'>,
+): OfficialRow {
   const values = datedKinds.flatMap((kind) => {
     const holds = rows[kind].find(
       ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),
@@ -65,7 +69,10 @@ export async function withdrawForthcomingChange(tx: Tx, officialId: string, rowI
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
     await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
     if (!(await updateOfficial(tx.db, row, {...row, changedAt: tx.now}))) throw conflict('refusal.changed')
-    const before = fieldsByDatedKind[kind].map((field) => [field, readOfficialField({...row, ...found} as OfficialRow, field)])
+    const before = fieldsByDatedKind[kind].map((field) => [
+      field,
+      readOfficialField({...row, ...found} as OfficialRow, field),
+    ])
     tx.record({
       ...buildOfficialEvent('withdrawn', row),
       before: {...Object.fromEntries(before), [`${kind}Since`]: found.validFrom},

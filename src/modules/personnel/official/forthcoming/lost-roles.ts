@@ -13,19 +13,19 @@ import {
   type Tx,
   translator,
 } from '#core'
-import {addMs, dayMs, pluckIds, once} from '#lib'
+import {addMs, dayMs, once, pluckIds} from '#lib'
 import {correctGrantEndDate, restoreRevokedGrant} from '#services/accounts'
 import {restoreMandate} from '#services/mandates'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Day, type Lang} from '#thai'
 import type {Panel} from '#web'
-import {selectPendingOrderLines, loadServiceTimeline} from '../../departure/departure.store.ts'
-import {listMoveDates, findReachedRetirementDate, listOffDutyPeriods} from '../../departure/departure.ts'
+import {loadServiceTimeline, selectPendingOrderLines} from '../../departure/departure.store.ts'
+import {findReachedRetirementDate, listMoveDates, listOffDutyPeriods} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 import {offDutyStatuses} from '../official-status.ts'
-import {roleEndedByMoveReason, dutyChangeEventPattern, roleEndedByRetirementReason} from './duty.actions.ts'
-import {endedMandates, rolesRevokedBeforeCorrection, revokedRoles} from './lost-roles.store.ts'
+import {dutyChangeEventPattern, roleEndedByMoveReason, roleEndedByRetirementReason} from './duty.actions.ts'
+import {endedMandates, revokedRoles, rolesRevokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
 
@@ -55,7 +55,9 @@ async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, tod
 
 async function isRevocationUnfounded(db: Reader, grant: Revoked, today: Day): Promise<boolean> {
   if (offDutyStatuses.includes(grant.status) || (await endingDays(db, grant, today)).length > 0) return false
-  return [roleEndedByMoveReason, roleEndedByRetirementReason, ...offDutyStatuses].includes((await revocationOf(db, grant.id))?.payload?.reason ?? '')
+  return [roleEndedByMoveReason, roleEndedByRetirementReason, ...offDutyStatuses].includes(
+    (await revocationOf(db, grant.id))?.payload?.reason ?? '',
+  )
 }
 
 const wasEndSetByHand = async (db: Reader, id: string) =>

@@ -6,14 +6,14 @@ import type {Day} from '#thai'
 import {withEducation} from '../../entry/education.ts'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {RegisterMoment} from '../../entry/entry.ts'
-import {deriveNameAsOf} from '../../entry/name-borne.ts'
-import {loadDatedRowsInForce, applyPostingsOnDate} from '../moment/moment.store.ts'
+import {deriveNameAsOf} from '../../entry/name-history.ts'
+import {applyPostingsOnDate, loadDatedRowsInForce} from '../moment/moment.store.ts'
 import {type OfficialRow, type OfficialValues, pickOfficialValues} from '../official-row.ts'
 import {
   listOfficials,
   listPastOfficials,
-  type OfficialListQuery,
   type OfficialListCursor,
+  type OfficialListQuery,
   type PastOfficialListQuery,
 } from '../search/index.ts'
 
@@ -76,7 +76,16 @@ export async function loadPastOfficialExportBatch(
       return [
         {
           row,
-          values: {...pickOfficialValues(row), ...undated, ...post, title, firstName, surname, salary, status} as OfficialValues,
+          values: {
+            ...pickOfficialValues(row),
+            ...undated,
+            ...post,
+            title,
+            firstName,
+            surname,
+            salary,
+            status,
+          } as OfficialValues,
         },
       ]
     },

@@ -1,18 +1,18 @@
 // Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
 import {canSome, type Deps, type Translate} from '#core'
-import {pluckIds, once} from '#lib'
+import {once, pluckIds} from '#lib'
 import {arrangeList} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
 import {type Ctx, getPageReader, withQuery} from '#web'
 import type {RegisterMoment} from '../../entry/entry.ts'
-import {rosterFacets, buildRosterFilters, rosterChoiceToQuery} from '../../roster/choice.ts'
+import {buildRosterFilters, rosterChoiceToQuery, rosterFacets} from '../../roster/choice.ts'
 import type {RosterColumnName} from '../../roster/columns.ts'
 import {recordRosterViewed} from '../../roster/roster.export.ts'
-import {buildRosterCells, rosterFilterLabels, buildRosterHeadings, listRosterCaveats} from '../../roster/roster.page.ts'
+import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLabels} from '../../roster/roster.page.ts'
 import {openRoster} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
-import {rosterChoicePath, canListOfficials, rosterPath} from '../../roster/roster.ts'
-import {staffListToRosterChoice, toStaffListParameter, pickRosterParameters} from '../../roster/staff-list.ts'
+import {canListOfficials, rosterChoicePath, rosterPath} from '../../roster/roster.ts'
+import {pickRosterParameters, staffListToRosterChoice, toStaffListParameter} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
 import {anyStatus, atWork, inService, onStudyLeave} from '../official-status.ts'
@@ -35,7 +35,12 @@ const defaultColumns: readonly RosterColumnName[] = [
  * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
  * @throws Refusal `invalid`
  */
-export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, string>, moment: RegisterMoment | null) {
+export async function openStaffList(
+  ctx: Ctx,
+  deps: Deps,
+  query: Record<string, string>,
+  moment: RegisterMoment | null,
+) {
   const reader = getPageReader(ctx, deps)
   const {ability, today, t} = reader
   const filter = parseOfficialListFilter(query)

@@ -3,20 +3,32 @@
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {type Sheet, type SheetLoader, exportSheetFile} from '#services/lists'
+import {exportSheetFile, type Sheet, type SheetLoader} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {RegisterMoment} from '../../entry/entry.ts'
 import {loadImportDirectory} from '../../import/import-directory.ts'
 import type {UnitNames} from '../../import/import-row.ts'
-import {type UnitDirectory, unitExportEvent, unitDirectory} from '../../unit/unit-directory.ts'
-import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '../../workbook/columns.ts'
+import {type UnitDirectory, unitDirectory, unitExportEvent} from '../../unit/unit-directory.ts'
+import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
 import {parseMomentParams} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
 import {findOfficialByIdIndex, type OfficialListCursor} from '../search/index.ts'
-import {type OfficialExportSelection, loadOfficialExportBatch, loadPastOfficialExportBatch, loadOfficialValuesOnDate} from './export.store.ts'
-import {countExportableOfficials, buildPastOfficialListQuery, chooseOfficialListStrategy} from './list.read.ts'
-import {type OfficialListFilter, applyFilterToOfficialScope, type OfficialListParams, parseOfficialListFilter, resolveOfficialScope, unitsWithin} from './list.ts'
+import {
+  loadOfficialExportBatch,
+  loadOfficialValuesOnDate,
+  loadPastOfficialExportBatch,
+  type OfficialExportSelection,
+} from './export.store.ts'
+import {buildPastOfficialListQuery, chooseOfficialListStrategy, countExportableOfficials} from './list.read.ts'
+import {
+  applyFilterToOfficialScope,
+  type OfficialListFilter,
+  type OfficialListParams,
+  parseOfficialListFilter,
+  resolveOfficialScope,
+  unitsWithin,
+} from './list.ts'
 
 export const officialExportFormats = ['xlsx', 'csv'] as const
 
@@ -53,7 +65,10 @@ async function buildSheet(
     sheet: 'บุคลากร',
     headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),
     rows: moment ? pastRows(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
-    count: filter.text === '' && moment === null ? await countExportableOfficials(deps.db, ability, {filter, directory}) : null,
+    count:
+      filter.text === '' && moment === null
+        ? await countExportableOfficials(deps.db, ability, {filter, directory})
+        : null,
     eventOf: officialExportEvent(ability, filter.unit, directory, {
       day: asOf,
       ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
@@ -84,7 +99,13 @@ async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, d
 }
 
 /** The officials at a past moment, as the list shows them. */
-async function* pastRows(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, moment: RegisterMoment) {
+async function* pastRows(
+  deps: Deps,
+  caller: Caller,
+  filter: OfficialListFilter,
+  directory: UnitDirectory,
+  moment: RegisterMoment,
+) {
   const {ability} = caller
   const chosen = await buildPastOfficialListQuery(deps.db, resolveOfficialScope(ability, 'export'), filter, directory)
   const {namesOf} = await loadImportDirectory(deps.db, ability)
@@ -97,7 +118,12 @@ async function* pastRows(deps: Deps, caller: Caller, filter: OfficialListFilter,
 }
 
 /** What the list shows for the same filter, limited to those who may be exported. */
-async function buildSelection({db, keys}: Deps, ability: Ability, filter: OfficialListFilter, directory: UnitDirectory): Promise<OfficialExportSelection> {
+async function buildSelection(
+  {db, keys}: Deps,
+  ability: Ability,
+  filter: OfficialListFilter,
+  directory: UnitDirectory,
+): Promise<OfficialExportSelection> {
   const scope = resolveOfficialScope(ability, 'export')
   const narrowed = applyFilterToOfficialScope(scope, filter, directory)
   const id = readNationalId(filter.text)

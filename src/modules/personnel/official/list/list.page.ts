@@ -5,12 +5,17 @@ import {pageHead, withQuery} from '#web'
 import {importsPath} from '../../import/import.ts'
 import {rosterPath} from '../../roster/roster.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
-import {type MomentParams, momentToQueryParams, buildAsOfControls} from '../moment/moment.page.ts'
+import {buildAsOfControls, type MomentParams, momentToQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialsPath} from '../official.ts'
 import {anyStatus, atWork, inService} from '../official-status.ts'
 import type {OfficialListRow} from '../search/index.ts'
 import type {OfficialListResult} from './list.read.ts'
-import {encodeOfficialListCursor, type OfficialListFilter, officialFilterToParams, officialListPageSize} from './list.ts'
+import {
+  encodeOfficialListCursor,
+  type OfficialListFilter,
+  officialFilterToParams,
+  officialListPageSize,
+} from './list.ts'
 
 /** One official in a list. It never has more than the `basic` fields. */
 const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then = '') => ({
@@ -146,8 +151,11 @@ export function officialsPage(
   }
 }
 
-const buildPageLink = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
-  `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${encodeOfficialListCursor(row)}`
+const buildPageLink = (
+  query: string,
+  direction: 'before' | 'after',
+  row: Pick<OfficialListRow, 'sortKey' | 'id'>,
+): string => `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${encodeOfficialListCursor(row)}`
 
 /** Builds the export links. `count` is null for a text search, whose total is known only after reading all rows. */
 const exportOf = (query: string, count: number | null, t: Translate) =>

@@ -3,35 +3,35 @@ import {pluckIds} from '#lib'
 import {fullName, readNationalId} from '#thai'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {RegisterMoment} from '../../entry/entry.ts'
-import {deriveNameAsOf} from '../../entry/name-borne.ts'
+import {deriveNameAsOf} from '../../entry/name-history.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
   bucketsFor,
-  findOfficialCountCell,
-  loadOfficialCounts,
   countCellMatches,
+  findOfficialByIdIndex,
+  findOfficialCountCell,
   listOfficials,
   listPastOfficials,
+  loadOfficialCounts,
+  type OfficialListCursor,
   type OfficialListQuery,
   type OfficialListRow,
-  type PastOfficialListRow,
-  findOfficialByIdIndex,
-  type OfficialListCursor,
-  sumOfficialCounts,
   type PastOfficialListQuery,
+  type PastOfficialListRow,
+  sumOfficialCounts,
 } from '../search/index.ts'
 import {
-  type OfficialListFilter,
-  shouldScanAllOfficials,
-  type FilteredOfficialScope,
   applyFilterToOfficialScope,
-  officialListPageSize,
+  type FilteredOfficialScope,
+  type OfficialListFilter,
   type OfficialListParams,
-  parseOfficialListFilter,
-  parseOfficialListCursor,
   type OfficialScope,
+  officialListPageSize,
+  parseOfficialListCursor,
+  parseOfficialListFilter,
   resolveOfficialScope,
+  shouldScanAllOfficials,
   unitsWithin,
 } from './list.ts'
 
@@ -48,7 +48,11 @@ export type OfficialListResult = {
 type ListDeps = Pick<Deps, 'db' | 'keys'>
 
 /** Loads one page of the officials whom the user may see. Runs one query, plus the counts when they are not cached. */
-export async function loadOfficialListPage({db, keys}: ListDeps, ability: Ability, query: OfficialListParams): Promise<OfficialListResult> {
+export async function loadOfficialListPage(
+  {db, keys}: ListDeps,
+  ability: Ability,
+  query: OfficialListParams,
+): Promise<OfficialListResult> {
   const directory = await unitDirectory(db)
   const filter = parseOfficialListFilter(query)
   const scope = resolveOfficialScope(ability, 'read')
@@ -65,7 +69,12 @@ export async function loadOfficialListPage({db, keys}: ListDeps, ability: Abilit
  * Finds the official whose national ID is the search text. Returns null if the text is not a national ID, matches no
  * one, or the user may not see that ID.
  */
-async function byNationalId({db, keys}: ListDeps, ability: Ability, filter: OfficialListFilter, directory: UnitDirectory) {
+async function byNationalId(
+  {db, keys}: ListDeps,
+  ability: Ability,
+  filter: OfficialListFilter,
+  directory: UnitDirectory,
+) {
   const read = readNationalId(filter.text)
   if (!read.ok || !canSome(ability, 'read', 'Official')) return null
   const found = await findOfficialByIdIndex(db, nationalIdIndex(keys, read.id))
@@ -88,7 +97,11 @@ export async function countExportableOfficials(
 
 type PlaceQuery = Pick<OfficialListQuery, 'from' | 'back' | 'limit'>
 
-async function readPage<Row>(list: (place: PlaceQuery) => Promise<Row[]>, from: OfficialListCursor | null, back: boolean) {
+async function readPage<Row>(
+  list: (place: PlaceQuery) => Promise<Row[]>,
+  from: OfficialListCursor | null,
+  back: boolean,
+) {
   const found = await list({from, back, limit: officialListPageSize + 1})
   const more = found.length > officialListPageSize
   const rows = more ? found.slice(0, officialListPageSize) : found
@@ -113,12 +126,22 @@ export async function searchCorrectableOfficials(db: Reader, ability: Ability, t
 }
 
 /** Counts the officials that match a filter and chooses the fastest index strategy for reading them. */
-export async function chooseOfficialListStrategy(db: Reader, scope: OfficialScope, filter: OfficialListFilter, narrowed: FilteredOfficialScope) {
+export async function chooseOfficialListStrategy(
+  db: Reader,
+  scope: OfficialScope,
+  filter: OfficialListFilter,
+  narrowed: FilteredOfficialScope,
+) {
   const {shown, wide} = await countMatches(db, scope, filter, narrowed)
   return {shown, wide, shelves: wide && narrowed.text !== '' ? await bucketsFor(db, narrowed.text) : null}
 }
 
-async function countMatches(db: Reader, scope: OfficialScope, filter: OfficialListFilter, {units, own, only, text}: FilteredOfficialScope) {
+async function countMatches(
+  db: Reader,
+  scope: OfficialScope,
+  filter: OfficialListFilter,
+  {units, own, only, text}: FilteredOfficialScope,
+) {
   const counts = await loadOfficialCounts(db)
   const among = sumOfficialCounts(counts, `${scope.key} ${filter.key}`, units, only)
   const reached = sumOfficialCounts(counts, `${scope.key} ${filter.unit}`, units, {})
@@ -127,7 +150,10 @@ async function countMatches(db: Reader, scope: OfficialScope, filter: OfficialLi
     cell !== null &&
     countCellMatches(cell, only) &&
     (own?.within ? own.within.includes(cell.unitId) : !units?.includes(cell.unitId))
-  return {shown: among + (aside ? 1 : 0), wide: shouldScanAllOfficials({units, isSearched: text !== ''}, among, reached, counts.total)}
+  return {
+    shown: among + (aside ? 1 : 0),
+    wide: shouldScanAllOfficials({units, isSearched: text !== ''}, among, reached, counts.total),
+  }
 }
 
 /** Loads one page of officials as of a past date, without counting the total. */

@@ -2,7 +2,16 @@ import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type ListFilterField, parseQueryParams, type Routes, getPageReader, translatorFor, wantsJson, withQuery} from '#web'
+import {
+  type Ctx,
+  getPageReader,
+  type ListFilterField,
+  parseQueryParams,
+  type Routes,
+  translatorFor,
+  wantsJson,
+  withQuery,
+} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import type {RegisterMoment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
@@ -18,8 +27,20 @@ import {readStudyingOfficials, withStudyLeave} from '../study-leave.store.ts'
 import {openStaffList} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
-import {countExportableOfficials, type OfficialListResult, loadOfficialListPage, loadPastOfficialListPage} from './list.read.ts'
-import {type OfficialListFilter, officialFilterParameters, type OfficialListParams, parseOfficialListFilter, type OfficialScope, resolveOfficialScope} from './list.ts'
+import {
+  countExportableOfficials,
+  loadOfficialListPage,
+  loadPastOfficialListPage,
+  type OfficialListResult,
+} from './list.read.ts'
+import {
+  type OfficialListFilter,
+  type OfficialListParams,
+  type OfficialScope,
+  officialFilterParameters,
+  parseOfficialListFilter,
+  resolveOfficialScope,
+} from './list.ts'
 
 const toOptions = (values: readonly string[]) => values.map((value) => ({value, label: value}))
 
@@ -47,7 +68,11 @@ function officialFilters(
     {...field(officialFilterParameters.status, 'status', statuses), blank: 'roster.inService'},
     ...(canReadRosterColumn(ability, 'degrees') ? [degree] : []),
   ]
-  const parameters = [...listActiveOfficialFilters(filter), ...momentToQueryParams(moment), ...pickRosterParameters(query)]
+  const parameters = [
+    ...listActiveOfficialFilters(filter),
+    ...momentToQueryParams(moment),
+    ...pickRosterParameters(query),
+  ]
   const isField = ([name]: [string, string]) => fields.some((each) => each.name === name)
   return {
     list: t('personnel.official.list.title'),
@@ -106,7 +131,9 @@ async function readUsualPage(
   moment: RegisterMoment | null,
   isDefaultStatus: boolean,
 ): Promise<OfficialListResult> {
-  const read = moment ? await loadPastOfficialListPage(deps, ability, query, moment) : await loadOfficialListPage(deps, ability, query)
+  const read = moment
+    ? await loadPastOfficialListPage(deps, ability, query, moment)
+    : await loadOfficialListPage(deps, ability, query)
   if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
     return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
   const studying = await readStudyingOfficials(deps.db, moment?.asOf ?? deps.clock.today())

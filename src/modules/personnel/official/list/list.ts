@@ -5,7 +5,7 @@ import {searchText, splitTitle, stripThousandsSeparators} from '#thai'
 import {collectUnitSubtree} from '../../unit/unit.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {anyStatus} from '../official-status.ts'
-import type {OfficialFilterColumn, OfficialListQuery, OfficialListCursor} from '../search/index.ts'
+import type {OfficialFilterColumn, OfficialListCursor, OfficialListQuery} from '../search/index.ts'
 
 export const officialListPageSize = 50
 
@@ -92,12 +92,18 @@ export function parseOfficialListFilter(query: OfficialListParams): OfficialList
 }
 
 /** Converts a filter to query parameters, omitting the names in `without`. */
-export function officialFilterToParams({text, unit, only, isAnyStatus}: OfficialListFilter, without: string[] = []): [string, string][] {
+export function officialFilterToParams(
+  {text, unit, only, isAnyStatus}: OfficialListFilter,
+  without: string[] = [],
+): [string, string][] {
   const values = isAnyStatus ? {...only, status: anyStatus} : only
   const all: [string, string][] = [
     ['q', text],
     ['unit', unit],
-    ...Object.entries(officialFilterParameters).map(([kind, name]): [string, string] => [name, values[kind as OfficialFilterColumn] ?? '']),
+    ...Object.entries(officialFilterParameters).map(([kind, name]): [string, string] => [
+      name,
+      values[kind as OfficialFilterColumn] ?? '',
+    ]),
   ]
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
@@ -110,7 +116,8 @@ export function parseOfficialListCursor(query: OfficialListParams): {from: Offic
 }
 
 /** Encodes a position in the list as a pagination cursor for the URL. */
-export const encodeOfficialListCursor = ({sortKey, id}: OfficialListCursor): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
+export const encodeOfficialListCursor = ({sortKey, id}: OfficialListCursor): string =>
+  Buffer.from(`${id}${sortKey}`).toString('base64url')
 
 function decodeCursor(cursor: string): OfficialListCursor | null {
   const text = Buffer.from(cursor, 'base64url').toString('latin1')
@@ -120,13 +127,18 @@ function decodeCursor(cursor: string): OfficialListCursor | null {
 export type FilteredOfficialScope = Pick<OfficialListQuery, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>
 
 /** The text to look for, without the title before a name, because titles are stored separately. */
-const normaliseSearchText = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text)))
+const normaliseSearchText = (text: string): string =>
+  text === '' ? '' : searchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text))
 
 /**
  * Restricts the user's scope by the filter: to a unit with its subunits, to the chosen field values, and to the search
  * text.
  */
-export function applyFilterToOfficialScope(scope: OfficialScope, {text, unit, only}: OfficialListFilter, directory: UnitDirectory): FilteredOfficialScope {
+export function applyFilterToOfficialScope(
+  scope: OfficialScope,
+  {text, unit, only}: OfficialListFilter,
+  directory: UnitDirectory,
+): FilteredOfficialScope {
   const shared = {only, text: normaliseSearchText(text), nowOnly: scope.nowOnly}
   if (unit === '') return {...shared, units: scope.units, own: scope.own ? {id: scope.own, within: null} : null}
   const within = unitsWithin(directory, unit)
@@ -161,7 +173,12 @@ export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: 
  * separately. Of `all` officials, `reached` are in the queried units and `shown` match the filter. A text search uses
  * the search buckets, unless the units have fewer people than one page would read from the buckets of a common term.
  */
-export function shouldScanAllOfficials({units, isSearched}: OfficialQueryExtent, shown: number, reached: number, all: number): boolean {
+export function shouldScanAllOfficials(
+  {units, isSearched}: OfficialQueryExtent,
+  shown: number,
+  reached: number,
+  all: number,
+): boolean {
   if (units === null) return true
   if (isSearched) return reached * reached > officialListPageSize * all
   const passed = ((all - reached) * officialListPageSize) / Math.max(shown, 1)

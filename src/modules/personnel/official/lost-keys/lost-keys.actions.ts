@@ -8,7 +8,7 @@ import {retireSigningKeys} from '#services/seals'
 import {loadImportDirectory} from '../../import/import-directory.ts'
 import {findUploaderOffice} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
-import {nationalIdIndex, readableNationalId, encryptNationalId} from '../official-row.ts'
+import {encryptNationalId, nationalIdIndex, readableNationalId} from '../official-row.ts'
 import {expireImports, selectOfficialIdentities, storeNationalId} from './lost-keys.store.ts'
 
 type Person = {firstName: string; surname: string; birthDate: string | null}

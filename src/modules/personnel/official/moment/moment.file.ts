@@ -1,8 +1,8 @@
 // A file as of a past moment. It shows only dated values and those that never change, because the others are known
 // only for today.
 import type {Day} from '#thai'
-import {type PersonnelEntry, endOfDay, type RegisterMoment, isRowValidAsKnownOn} from '../../entry/entry.ts'
-import {getDisplayNameAsOf} from '../../entry/name-borne.ts'
+import {endOfDay, isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
+import {getDisplayNameAsOf} from '../../entry/name-history.ts'
 import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
 import type {DatedRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'

@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import {type Day, fullName} from '#thai'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import {listEntriesAsOf} from '../../entry/entry.ts'
-import {getNameBeforeChange, type OfficialNameParts, deriveNameAsOf} from '../../entry/name-borne.ts'
+import {deriveNameAsOf, getNameBeforeChange, type OfficialNameParts} from '../../entry/name-history.ts'
 import {loadOfficialNameParts} from '../official-records.store.ts'
 
 /** The full names that these officials had on a day, by id. */

@@ -27,7 +27,11 @@ const postingColumns = [
 /**
  * Filters officials to those who had entered service by a date, and applies their posting and status as of that date.
  */
-export async function applyPostingsOnDate<Row extends OfficialWithPosting>(db: Reader, rows: readonly Row[], day: Day): Promise<Row[]> {
+export async function applyPostingsOnDate<Row extends OfficialWithPosting>(
+  db: Reader,
+  rows: readonly Row[],
+  day: Day,
+): Promise<Row[]> {
   const entered = rows.filter(({enteredOn}) => enteredOn <= day)
   const ids = pluckIds(entered)
   const [postings, statuses] = await Promise.all([
@@ -72,7 +76,13 @@ export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[]
  * Loads each official's posting, salary or status row in force on a date, according to the register today or on
  * `knownOn`.
  */
-export async function loadDatedRowsInForce(db: Reader, table: DatedTable, ids: string[], day: Day, knownOn: Day | null = null) {
+export async function loadDatedRowsInForce(
+  db: Reader,
+  table: DatedTable,
+  ids: string[],
+  day: Day,
+  knownOn: Day | null = null,
+) {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const rows = await readInBatches(ids, (batch) =>
     db

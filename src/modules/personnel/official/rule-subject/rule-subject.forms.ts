@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {orderCorrectionPath, isOrderCorrectable} from '../../order/correction/correction.ts'
-import {firstProbationOrder, findPendingOrdersByOfficial} from '../../order/list/list.store.ts'
+import {isOrderCorrectable, orderCorrectionPath} from '../../order/correction/correction.ts'
+import {findPendingOrdersByOfficial, firstProbationOrder} from '../../order/list/list.store.ts'
 import {newOrderForOfficialPath} from '../../order/order.ts'
 import {findNextOrderIssuingForm} from '../../order/rule-subject/rule-subject.forms.ts'
 import {isProbationResultKey} from '../../probation/occurrences.ts'
@@ -14,8 +14,12 @@ export const findOfficialResolutionForm: RuleSubject['mend'] = async (id, fact, 
   const {deps, caller, ruleId, occurrence, isPast} = context
   const {ability, actor} = caller
   if (isProbationResultKey(occurrence) && !isPast) {
-    const order = (await findPendingOrdersByOfficial(deps.db, ability, [id], ['probation-passed', 'probation-failed'])).get(id)
-    const form = order ? await findNextOrderIssuingForm(order.orderId, context) : newOrderForOfficialPath('probation-passed', id)
+    const order = (
+      await findPendingOrdersByOfficial(deps.db, ability, [id], ['probation-passed', 'probation-failed'])
+    ).get(id)
+    const form = order
+      ? await findNextOrderIssuingForm(order.orderId, context)
+      : newOrderForOfficialPath('probation-passed', id)
     if (typeof form !== 'string') return form
     return {href: form, isAllowed: canSome(ability, 'draft', 'Order') && actor.officialId !== id}
   }
@@ -26,7 +30,9 @@ export const findOfficialResolutionForm: RuleSubject['mend'] = async (id, fact, 
     return {href: orderCorrectionPath(order.id), isAllowed}
   }
   const href =
-    ruleId === probationRule ? `${probationEvaluationPath(id)}?stage=${occurrence}` : `${officialPath(id)}/correction#f-${fact}`
+    ruleId === probationRule
+      ? `${probationEvaluationPath(id)}?stage=${occurrence}`
+      : `${officialPath(id)}/correction#f-${fact}`
   if (actor.officialId !== null || !canSome(ability, 'correct', 'Official')) return href
   // An account that is not linked to an official may not correct a personnel file with the same name as the account.
   const row = await visibleOfficial(deps.db, ability, id)

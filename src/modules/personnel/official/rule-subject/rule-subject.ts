@@ -1,4 +1,4 @@
-import type {Fact, Subject, RuleTerm} from '#core/rules'
+import type {Fact, RuleTerm, Subject} from '#core/rules'
 import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {retirementDay} from '../../retirement/retirement.ts'
@@ -167,7 +167,11 @@ export const pickCircumstances = (row: Circumstances): Circumstances => ({
  * Reconstructs the probation and absence values on a date from the archive `past`, which must be in date order. A
  * period recorded late counts from its actual start date, with any details added since.
  */
-export function reconstructCircumstances(past: readonly PastCircumstances[], today: Circumstances, day: Day): CircumstancesOnDate {
+export function reconstructCircumstances(
+  past: readonly PastCircumstances[],
+  today: Circumstances,
+  day: Day,
+): CircumstancesOnDate {
   const states: Circumstances[] = [...past.filter(({untilDay}) => untilDay > day), today]
   const absence = findRunningPeriod(states, 'absentSince', day)
   const probation = findRunningPeriod(states, 'onProbationSince', day)

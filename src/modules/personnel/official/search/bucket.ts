@@ -33,7 +33,8 @@ export function* batchSearchBuckets(
   {from, back}: {from: {sortKey: string} | null; back: boolean},
 ): Generator<Buckets> {
   const begin = from ? bucketNamePrefix(calculateOfficialBucket(from.sortKey)) : null
-  const isAhead = (bucket: number) => begin === null || (back ? bucketNamePrefix(bucket) <= begin : bucketNamePrefix(bucket) >= begin)
+  const isAhead = (bucket: number) =>
+    begin === null || (back ? bucketNamePrefix(bucket) <= begin : bucketNamePrefix(bucket) >= begin)
   const ahead = buckets.filter(isAhead)
   if (back) ahead.reverse()
   for (let at = 0, size = 64; at < ahead.length; size *= 4) {

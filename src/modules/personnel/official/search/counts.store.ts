@@ -3,7 +3,7 @@
 
 import {cached, type Reader} from '#core'
 import {createObjectCache} from '#lib'
-import {inService, isDepartedStatus, servesElsewhere, resolveOfficialStatus} from '../official-status.ts'
+import {inService, isDepartedStatus, resolveOfficialStatus, servesElsewhere} from '../official-status.ts'
 import type {OfficialFilterColumn} from './list.store.ts'
 
 export type OfficialCountCell = {[kind in OfficialFilterColumn]: string | null} & {unitId: string; officials: number}
@@ -73,7 +73,10 @@ export const sumOfficialCounts = (
     return sum
   })
 
-export const countCellMatches = (cell: OfficialCountCell, only: Partial<Record<OfficialFilterColumn, string>>): boolean =>
+export const countCellMatches = (
+  cell: OfficialCountCell,
+  only: Partial<Record<OfficialFilterColumn, string>>,
+): boolean =>
   (Object.keys(only) as OfficialFilterColumn[]).every((kind) =>
     kind === 'status' && only.status === inService ? !isDepartedStatus(cell.status) : cell[kind] === only[kind],
   )

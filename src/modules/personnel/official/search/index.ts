@@ -1,21 +1,21 @@
 // The queries behind the list of officials: search, counts, and the list as of a past moment.
 
 export {bucketsFor, bucketsForAll, queueOfficialIndexUpdates, writeBuckets} from './bucket.store.ts'
-export {calculateOfficialBucket, batchSearchBuckets} from './bucket.ts'
-export {findOfficialCountCell, loadOfficialCounts, countCellMatches, sumOfficialCounts} from './counts.store.ts'
+export {batchSearchBuckets, calculateOfficialBucket} from './bucket.ts'
+export {countCellMatches, findOfficialCountCell, loadOfficialCounts, sumOfficialCounts} from './counts.store.ts'
 export {
-  officialListColumns,
+  buildPastOfficialsView,
+  currentOfficialsView,
+  findOfficialByIdIndex,
+  listOfficials,
+  listOfficialsWithView,
+  listPastOfficials,
   matchesCurrentOfficialText,
   type OfficialFilterColumn,
-  listOfficialsWithView,
-  listOfficials,
-  listPastOfficials,
+  type OfficialListCursor,
   type OfficialListQuery,
   type OfficialListRow,
-  type PastOfficialListRow,
-  findOfficialByIdIndex,
-  currentOfficialsView,
-  type OfficialListCursor,
+  officialListColumns,
   type PastOfficialListQuery,
-  buildPastOfficialsView,
+  type PastOfficialListRow,
 } from './list.store.ts'

@@ -2,7 +2,15 @@
 // costs one index scan in name order, however far down the list it is.
 
 import {type SqlBool, sql} from 'kysely'
-import {runConcatenatedQuery, type Buckets, forceIndexHint, cachedConcatenatedQuery, isDatabaseServer, type Reader, buildConcatenatedQuery} from '#core'
+import {
+  type Buckets,
+  buildConcatenatedQuery,
+  cachedConcatenatedQuery,
+  forceIndexHint,
+  isDatabaseServer,
+  type Reader,
+  runConcatenatedQuery,
+} from '#core'
 import {englishTitles} from '#thai'
 import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
 import {inService, leftService, servesElsewhere} from '../official-status.ts'
@@ -105,7 +113,11 @@ export const listOfficials = (db: Reader, question: OfficialListQuery): Promise<
   listOfficialsWithView(db, question, currentOfficialsView)
 
 /** Loads a page of officials in name order, with the columns and joins that `view` defines. */
-export async function listOfficialsWithView<R extends OfficialListCursor>(db: Reader, question: OfficialListQuery, view: View<R>): Promise<R[]> {
+export async function listOfficialsWithView<R extends OfficialListCursor>(
+  db: Reader,
+  question: OfficialListQuery,
+  view: View<R>,
+): Promise<R[]> {
   if (question.units?.length === 0 && question.own === null) return []
   const {shelves: buckets} = question
   if (!buckets) return runListQuery(db, question, view)
@@ -117,7 +129,11 @@ export async function listOfficialsWithView<R extends OfficialListCursor>(db: Re
   return found
 }
 
-function runListQuery<R extends OfficialListCursor>(db: Reader, question: OfficialListQuery, view: View<R>): Promise<R[]> {
+function runListQuery<R extends OfficialListCursor>(
+  db: Reader,
+  question: OfficialListQuery,
+  view: View<R>,
+): Promise<R[]> {
   const {wide, units, own, text, shelves: buckets, from, back, limit} = question
   const isInService = question.only.status === inService
   const only = filterColumns.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
@@ -173,7 +189,8 @@ function planIndexScans({units, own, shelves: buckets, wide}: OfficialListQuery)
 
 function ownRecordScan({id, within}: NonNullable<OfficialListQuery['own']>, units: readonly string[]): IndexScan {
   const where = (more: string[]) => () => ['official.id = ?', ...more]
-  if (within) return {index: null, where: where([`official.unit_id in (${placeholders(within)})`]), values: [id, ...within]}
+  if (within)
+    return {index: null, where: where([`official.unit_id in (${placeholders(within)})`]), values: [id, ...within]}
   const elsewhere = units.length > 0 ? [`official.unit_id not in (${placeholders(units)})`] : []
   return {index: null, where: where(elsewhere), values: [id, ...units]}
 }
@@ -186,7 +203,8 @@ const placeholders = ({length}: {length: number}): string => Array(length).fill(
 const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
 
 /** Officials whose present name, position title or position number contains the text. */
-export const matchesCurrentOfficialText = (text: string) => sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
+export const matchesCurrentOfficialText = (text: string) =>
+  sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
 
 const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
@@ -201,7 +219,11 @@ const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[],
   ]
 }
 
-function sharedValues({only: chosen, text, from}: OfficialListQuery, only: OfficialFilterColumn[], {where}: Conditions): unknown[] {
+function sharedValues(
+  {only: chosen, text, from}: OfficialListQuery,
+  only: OfficialFilterColumn[],
+  {where}: Conditions,
+): unknown[] {
   const values = [...where.values, ...only.map((kind) => chosen[kind])]
   if (text !== '') values.push(text)
   if (from) values.push(from.sortKey, from.sortKey, from.id)
@@ -211,7 +233,6 @@ function sharedValues({only: chosen, text, from}: OfficialListQuery, only: Offic
 /** Finds an official by the blind index of their national ID. */
 export const findOfficialByIdIndex = (db: Reader, index: string) =>
   db.selectFrom('official').select(['id', 'unitId']).where('nationalIdIndex', '=', index).executeTakeFirst()
-
 
 /** A row of the staff list as of a past date. Values unknown for that date are null. */
 export type PastOfficialListRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
@@ -244,7 +265,10 @@ export async function listPastOfficials(
   return listOfficialsWithView(db, question, buildPastOfficialsView(moment, within))
 }
 
-export function buildPastOfficialsView({asOf, knownOn}: RegisterMoment, within: readonly string[] | null): View<PastOfficialListRow> {
+export function buildPastOfficialsView(
+  {asOf, knownOn}: RegisterMoment,
+  within: readonly string[] | null,
+): View<PastOfficialListRow> {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const known =
     end === null

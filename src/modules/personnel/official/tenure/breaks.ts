@@ -1,6 +1,6 @@
 // Service is the sum of its periods: the time between leaving and coming back does not count.
-import {addDays, addMonths, type Day, getDayOfMonth, daysBetween, monthOf, yearOf} from '#thai'
-import {leftService, type StoredStatus, resolveOfficialStatus} from '../official-status.ts'
+import {addDays, addMonths, type Day, daysBetween, getDayOfMonth, monthOf, yearOf} from '#thai'
+import {leftService, resolveOfficialStatus, type StoredStatus} from '../official-status.ts'
 
 /** A time out of service. `from` is null if the file does not say when it began, `backOn` while it lasts. */
 export type ServiceBreak = {from: Day | null; backOn: Day | null}
@@ -32,10 +32,15 @@ export const listServiceBreaksFromFile = (
   rows: readonly (Status & {supersededAt: string | null; pending: number})[],
   away = leftService,
 ) =>
-  listServiceBreaks(enteredOn, rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse(), away)
+  listServiceBreaks(
+    enteredOn,
+    rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse(),
+    away,
+  )
 
 /** The break of somebody who has left and not come back. */
-export const findOngoingServiceBreak = (breaks: readonly ServiceBreak[]): ServiceBreak | undefined => breaks.find(({backOn}) => backOn === null)
+export const findOngoingServiceBreak = (breaks: readonly ServiceBreak[]): ServiceBreak | undefined =>
+  breaks.find(({backOn}) => backOn === null)
 
 export const overlapsServiceBreak = (breaks: readonly ServiceBreak[], period: {from: Day; to: Day}): boolean =>
   breaks.some(({from, backOn}) => (from ?? '') <= period.to && (backOn === null || period.from < backOn))

@@ -1,13 +1,19 @@
 // Periods of service: where and when officials worked, and the breaks that do not count.
 
 export {
-  type ServiceBreak,
-  listServiceBreaksFromFile,
-  listServiceBreaks,
-  filterServiceBreaksSince,
   adjustStartForServiceBreaks,
+  filterServiceBreaksSince,
   findOngoingServiceBreak,
+  listServiceBreaks,
+  listServiceBreaksFromFile,
   monthsBetween,
   overlapsServiceBreak,
+  type ServiceBreak,
 } from './breaks.ts'
-export {rankManagerialPosition, type ServicePeriod, loadServicePeriods, type Tenure, loadOfficialTenures} from './legs.store.ts'
+export {
+  loadOfficialTenures,
+  loadServicePeriods,
+  rankManagerialPosition,
+  type ServicePeriod,
+  type Tenure,
+} from './service-periods.store.ts'

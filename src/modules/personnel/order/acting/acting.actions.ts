@@ -1,13 +1,13 @@
 // Validates acting and delegation orders, and creates their mandates when they are issued.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
-import {endMandatesByOrder, createMandateByOrder, mandatesBetween} from '#services/mandates'
+import {createMandateByOrder, endMandatesByOrder, mandatesBetween} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {alertOverseers} from '../../official/overseer.actions.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
-import {undoesAnotherOrder, formatOrderNumber} from '../order.ts'
+import {formatOrderNumber, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {toMandateKind, calculateMandateEndDate, validateMandateOverlap, parseGrantedAuthority} from './acting.ts'
+import {calculateMandateEndDate, parseGrantedAuthority, toMandateKind, validateMandateOverlap} from './acting.ts'
 
 /**
  * Checks the entries of an acting or delegation order for overlapping mandates, and returns the problems by entry id.
@@ -42,7 +42,9 @@ export async function validateActingLines(
     const overlapping = others.filter(({unitId, fromDay}) => unitId === line.toUnitId && fromDay <= to)
     const twice = acting.filter(
       (each) =>
-        each.toUnitId === line.toUnitId && each.action === line.action && parseGrantedAuthority(each)?.office === power.office,
+        each.toUnitId === line.toUnitId &&
+        each.action === line.action &&
+        parseGrantedAuthority(each)?.office === power.office,
     )
     return [
       ...validateMandateOverlap(kind, power.office, accountId ?? '', overlapping),

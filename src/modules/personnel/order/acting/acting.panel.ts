@@ -1,6 +1,13 @@
 // The panel on a unit's or official's page that lists current, upcoming and past mandates to act for a head.
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
-import {mandateEndDate, type MandateRow, type MandateState, mandatePath, mandateState, listMandates} from '#services/mandates'
+import {
+  listMandates,
+  type MandateRow,
+  type MandateState,
+  mandateEndDate,
+  mandatePath,
+  mandateState,
+} from '#services/mandates'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import {filterSecretOrderIds} from '../list/list.store.ts'
@@ -43,7 +50,12 @@ export async function actingPanel(
 
 type VisibleMandate = {row: MandateRow; readable: boolean; state: MandateState}
 
-function itemOf({row, readable, state}: VisibleMandate, of: PanelSubject, unitName: (id: string) => string, t: Translate) {
+function itemOf(
+  {row, readable, state}: VisibleMandate,
+  of: PanelSubject,
+  unitName: (id: string) => string,
+  t: Translate,
+) {
   const to = mandateEndDate(row)
   const office = t(`decision.office.${row.office}`)
   const capacity = t(`decision.capacity.${row.kind}`)

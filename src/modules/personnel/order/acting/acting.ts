@@ -6,7 +6,7 @@ import {addDays, type Day} from '#thai'
 import type {Input} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {actingFields} from '../line/line.fields.ts'
-import {type NewOrderLine, blankOrderLine} from '../line/line.ts'
+import {blankOrderLine, type NewOrderLine} from '../line/line.ts'
 import type {OrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
@@ -41,9 +41,18 @@ export const buildActingOrderLine = ({
   untilOn,
   consent,
   ...power
-}: ActingLine): NewOrderLine & {details: GrantedAuthority} => ({...blankOrderLine(officialId), toUnitId, untilOn, consent, details: power})
+}: ActingLine): NewOrderLine & {details: GrantedAuthority} => ({
+  ...blankOrderLine(officialId),
+  toUnitId,
+  untilOn,
+  consent,
+  details: power,
+})
 
-export const parseGrantedAuthority = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): GrantedAuthority | null =>
+export const parseGrantedAuthority = ({
+  action,
+  details,
+}: Pick<OrderLineTable, 'action' | 'details'>): GrantedAuthority | null =>
   toMandateKind(action) === null || details === null ? null : readJson<GrantedAuthority>(details)
 
 /** Returns the end date of a mandate, capped at the official's last day of service, or null if it has no end. */
@@ -85,7 +94,11 @@ export function validateMandateOverlap(
 }
 
 /** Describes the authority that an entry grants: the office, the unit and the position under which the holder signs. */
-export function describeGrantedAuthority(line: Pick<OrderLineTable, 'action' | 'details'>, unit: string, t: Translate): string | null {
+export function describeGrantedAuthority(
+  line: Pick<OrderLineTable, 'action' | 'details'>,
+  unit: string,
+  t: Translate,
+): string | null {
   const power = parseGrantedAuthority(line)
   return (
     power && t('order.acting.power', {office: t(`decision.office.${power.office}`), unit, position: power.position})

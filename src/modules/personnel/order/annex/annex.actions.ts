@@ -2,23 +2,40 @@
 // because the register may have changed meanwhile.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
-import {type Column, formatRowPositions, type ParsedTable, type TableForm, type Vocabulary, buildVocabulary} from '#lib/tables'
-import {type ImportParameters, type ImportHandler, hashQuestionKey, addRowNote} from '#services/imports'
+import {
+  buildVocabulary,
+  type Column,
+  formatRowPositions,
+  type ParsedTable,
+  type TableForm,
+  type Vocabulary,
+} from '#lib/tables'
+import {addRowNote, hashQuestionKey, type ImportHandler, type ImportParameters} from '#services/imports'
 import {cleanText} from '#thai'
 import {allUnits} from '../../unit/unit.store.ts'
-import {type ListImportColumns, maxListImportRows, type RowProblem} from '../../workbook/listed.ts'
+import {type ListImportColumns, maxListImportRows, type RowProblem} from '../../workbook/list-import.ts'
 import {splitNameAndNationalId} from '../../workbook/name-parts.ts'
 import {findUploaderOffice} from '../../workbook/office.ts'
 import {alternativePersonnelHeadings} from '../../workbook/officials-form.ts'
-import {positionLevelVocabulary, splitTitleIfLevelMatches, positionTypeVocabulary} from '../../workbook/position-words.ts'
+import {
+  positionLevelVocabulary,
+  positionTypeVocabulary,
+  splitTitleIfLevelMatches,
+} from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
-import {toImportUnits, unitVocabularies} from '../../workbook/unit-words.ts'
+import {toImportUnits, unitVocabularies} from '../../workbook/unit-vocabulary.ts'
 import {validateOrderLines} from '../effect/effect.ts'
-import {requireOrderLineAction, lastOrderLineNumber, validateOrderLineInputs, buildOrderLineRows, type OrderLineContext} from '../line/line.actions.ts'
+import {
+  buildOrderLineRows,
+  lastOrderLineNumber,
+  type OrderLineContext,
+  requireOrderLineAction,
+  validateOrderLineInputs,
+} from '../line/line.actions.ts'
 import type {OrderLineInput} from '../line/line.ts'
 import {type LineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {resolveOrderAction, insertOrderLines, listOrderLines, officialsByIds, orders} from '../order.store.ts'
+import {insertOrderLines, listOrderLines, officialsByIds, orders, resolveOrderAction} from '../order.store.ts'
 import {undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
@@ -27,21 +44,21 @@ import {
   annexColumns,
   annexesPath,
   annexHeadings,
-  toAnnexCellProblem,
-  orderMessageToAnnexProblem,
   formatAnnexRowName,
+  orderMessageToAnnexProblem,
   type ParsedAnnexField,
   readAnnexRow,
+  toAnnexCellProblem,
 } from './annex.ts'
 import {createAnnexOfficialFinder} from './people.store.ts'
-
 
 type ColumnSpec = Omit<Column<ParsedAnnexField>, 'field' | 'heading'>
 
 const office = '(?:หน่วยงาน|ส่วนราชการ|สังกัด)'
 const post = '(?:ชื่อ)?ตำแหน่ง(?:ในสายงาน|(?:และ)?ระดับ)?'
 const place = `${office}(?:และ)?${post}|${post}(?:และ)?${office}`
-const newMarker = '(?:ใหม่|(?:ที่|หลัง)(?:ได้รับ|ให้|รับ|ไป)?(?:การ)?(?:ย้าย|โอน|เลื่อน|(?:บรรจุและ)?แต่งตั้ง|บรรจุ|ช่วยราชการ)(?:ไป|ใหม่)?)'
+const newMarker =
+  '(?:ใหม่|(?:ที่|หลัง)(?:ได้รับ|ให้|รับ|ไป)?(?:การ)?(?:ย้าย|โอน|เลื่อน|(?:บรรจุและ)?แต่งตั้ง|บรรจุ|ช่วยราชการ)(?:ไป|ใหม่)?)'
 
 /**
  * Builds the heading patterns for a column of new values. Annexes show old and new values side by side, so the heading
@@ -89,17 +106,36 @@ const consentLabels = buildVocabulary('consent', [
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
 ])
 
-export function annexForm({headings, required}: ListImportColumns<AnnexField>, units: readonly ImportUnit[]): TableForm<ParsedAnnexField> {
+export function annexForm(
+  {headings, required}: ListImportColumns<AnnexField>,
+  units: readonly ImportUnit[],
+): TableForm<ParsedAnnexField> {
   const {unit} = unitVocabularies(units)
   const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: alternativePersonnelHeadings.nationalId},
-    name: {kind: 'text', key: true, also: [...alternativePersonnelHeadings.wholeName, 'ชื่อ', ...alternativePersonnelHeadings.firstName], split: splitNameAndNationalId},
-    otherOffice: {kind: 'term', ...('toUnitId' in headings ? {also: ['ย้ายมาจาก', 'สังกัดเดิม']} : newValueHeadings(office, 'ย้ายไป'))},
+    name: {
+      kind: 'text',
+      key: true,
+      also: [...alternativePersonnelHeadings.wholeName, 'ชื่อ', ...alternativePersonnelHeadings.firstName],
+      split: splitNameAndNationalId,
+    },
+    otherOffice: {
+      kind: 'term',
+      ...('toUnitId' in headings ? {also: ['ย้ายมาจาก', 'สังกัดเดิม']} : newValueHeadings(office, 'ย้ายไป')),
+    },
     toUnitId: {kind: unit, ...newValueHeadings(office, 'ย้ายไป', 'ไปช่วยราชการที่')},
-    toPositionTitle: {kind: 'term', ...newValueHeadings(post), ...('toPositionLevel' in headings && {split: splitTitle})},
+    toPositionTitle: {
+      kind: 'term',
+      ...newValueHeadings(post),
+      ...('toPositionLevel' in headings && {split: splitTitle}),
+    },
     toPositionNumber: {kind: 'code', ...newValueHeadings('เลข(?:ที่)?ตำแหน่ง|(?:ตำแหน่ง)?เลขที่')},
     toPositionType: {kind: positionTypeVocabulary, ...newValueHeadings('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
-    toPositionLevel: {kind: positionLevelVocabulary, within: 'toPositionType', ...newValueHeadings('(?:ประเภท(?:และ)?)?ระดับ(?:ตำแหน่ง)?')},
+    toPositionLevel: {
+      kind: positionLevelVocabulary,
+      within: 'toPositionType',
+      ...newValueHeadings('(?:ประเภท(?:และ)?)?ระดับ(?:ตำแหน่ง)?'),
+    },
     toSalary: {kind: 'money', ...newValueHeadings('(?:อัตรา)?(?:เงินเดือน|ค่าจ้าง|ค่าตอบแทน)(?!ที่.*เลื่อน)', 'ให้ได้รับเงินเดือน')},
     toDepartment: {kind: 'term', ...newValueHeadings('กรม')},
     toRegisterKeeper: {kind: 'term', ...newValueHeadings('ผู้เก็บทะเบียนประวัติ')},
@@ -127,7 +163,12 @@ export function annexForm({headings, required}: ListImportColumns<AnnexField>, u
       gives: ['toUnitId', 'toPositionTitle'],
       split: (text) => splitOfficeAndPosition(text, unit),
     })
-  return {name: 'annex', people: true, mostRows: maxListImportRows, columns: [...own.slice(0, 2), ...others, ...own.slice(2)]}
+  return {
+    name: 'annex',
+    people: true,
+    mostRows: maxListImportRows,
+    columns: [...own.slice(0, 2), ...others, ...own.slice(2)],
+  }
 }
 
 export const annexSubject = 'OrderAnnex'
@@ -179,17 +220,23 @@ export async function checkAnnex(
   const ids = [...lines, ...inputs].map(({officialId}) => officialId)
   const officials = await officialsByIds(db, [...new Set(ids)])
   const problems = await validateOrderLineInputs(sight, lines, inputs, officials)
-  const wanted = (await buildOrderLineRows(db, order, lastOrderLineNumber(lines), inputs, officials)).map((line, at) => ({
-    line,
-    row: read[at]?.row as AnnexRow,
-    problems: problems[at]?.map(toAnnexCellProblem) ?? [],
-  }))
+  const wanted = (await buildOrderLineRows(db, order, lastOrderLineNumber(lines), inputs, officials)).map(
+    (line, at) => ({
+      line,
+      row: read[at]?.row as AnnexRow,
+      problems: problems[at]?.map(toAnnexCellProblem) ?? [],
+    }),
+  )
   const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
   const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
   // the lines of a correction are checked on the day it takes effect
-  const found = undoesAnotherOrder(order.kind) ? [] : await validateOrderLines(db, order, [...lines, ...fitting], officials)
+  const found = undoesAnotherOrder(order.kind)
+    ? []
+    : await validateOrderLines(db, order, [...lines, ...fitting], officials)
   const problemsByLine = new Map(found.map((each) => [each.lineId, each.problems.map(orderMessageToAnnexProblem)]))
-  const warnings = new Map((await listOrderLineWarnings(db, order, [...lines, ...fitting])).map((each) => [each.id, each]))
+  const warnings = new Map(
+    (await listOrderLineWarnings(db, order, [...lines, ...fitting])).map((each) => [each.id, each]),
+  )
   for (const each of wanted) {
     const {row, line} = each
     const wrong = [...each.problems, ...(problemsByLine.get(line.id) ?? [])]
@@ -213,7 +260,9 @@ const identityColumns = new Set<string>(['id', 'backId', 'place'])
 
 const hasSameContent = (line: OrderLineTable, other: OrderLineTable | undefined): boolean =>
   other !== undefined &&
-  Object.entries(line).every(([name, value]) => identityColumns.has(name) || value === other[name as keyof OrderLineTable])
+  Object.entries(line).every(
+    ([name, value]) => identityColumns.has(name) || value === other[name as keyof OrderLineTable],
+  )
 
 /**
  * Returns the annex columns for an order.
@@ -269,7 +318,12 @@ export function calculateAnnexVersion({rows}: ParsedTable<ParsedAnnexField>): nu
  * @returns how many there were
  * @throws Refusal conflict when the order is no longer a draft, or when no row is free of problems
  */
-export async function importAnnexRows(tx: Tx, keys: Keys, orderId: string, table: ParsedTable<ParsedAnnexField>): Promise<number> {
+export async function importAnnexRows(
+  tx: Tx,
+  keys: Keys,
+  orderId: string,
+  table: ParsedTable<ParsedAnnexField>,
+): Promise<number> {
   const order = await lockDraftOrder(tx, orderId)
   const {accepted} = await checkAnnex(tx, keys, order, table)
   if (accepted.length === 0) throw conflict('annex.problem.nothing')

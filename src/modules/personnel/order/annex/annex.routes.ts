@@ -4,8 +4,16 @@ import {type Deps, recordReadAccess, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {decodeRowPosition} from '#lib/tables'
-import {listFileViews, type FileView} from '#services/files'
-import {buildImportPanel, buildImportFormOptions, buildRejectedRowsWorkbook, findUploadedTable, loadUploadedFile, parseTableFile, parsePreviewVersion} from '#services/imports'
+import {type FileView, listFileViews} from '#services/files'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  buildRejectedRowsWorkbook,
+  findUploadedTable,
+  loadUploadedFile,
+  parsePreviewVersion,
+  parseTableFile,
+} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -19,23 +27,29 @@ import {
 } from '#web'
 import {formatPositionName} from '../../official/official.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
-import {translateRowProblems, describeUnansweredQuestions, listUploadField, paginatePreviewRows, listUploadPage} from '../../workbook/listed.page.ts'
-import type {ListImportColumns} from '../../workbook/listed.ts'
+import {
+  describeUnansweredQuestions,
+  listUploadField,
+  listUploadPage,
+  paginatePreviewRows,
+  translateRowProblems,
+} from '../../workbook/list-import.page.ts'
+import type {ListImportColumns} from '../../workbook/list-import.ts'
 import {formatOrderLineWarning} from '../line/line.warnings.ts'
 import {orders} from '../order.store.ts'
 import {orderPath, ordersPath} from '../order.ts'
-import {orderCrumbs, requireEditableOrder, orderForms, requireDraftOrder} from '../order-forms.ts'
+import {orderCrumbs, orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {
+  type AcceptedAnnexRow,
   annexSubject,
   type CheckedAnnex,
-  checkAnnex,
-  requireAnnexColumns,
-  loadAnnexTableForm,
-  type AcceptedAnnexRow,
-  importAnnexRows,
   calculateAnnexVersion,
+  checkAnnex,
+  importAnnexRows,
+  loadAnnexTableForm,
+  requireAnnexColumns,
 } from './annex.actions.ts'
 import {type AnnexField, annexesPath} from './annex.ts'
 
@@ -87,7 +101,9 @@ function annexPage(
     'refused' | 'warned' | 'accepted' | 'present',
     (AcceptedAnnexRow | CheckedAnnex['refused'][number])[]
   >
-  const {view, shown, ...paged} = paginatePreviewRows(views, path, query, (each, count) => t(`annex.view.${each}`, {count}))
+  const {view, shown, ...paged} = paginatePreviewRows(views, path, query, (each, count) =>
+    t(`annex.view.${each}`, {count}),
+  )
   const count = accepted.length
   const wrong = refused.length
   return {
@@ -155,7 +171,6 @@ const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Tra
   ]
     .filter(Boolean)
     .join(' · ') || t(`order.kind.${line.action}`)
-
 
 /**
  * The first fictitious official of the example workbook. The national ID has a valid check digit but begins with 9,

@@ -5,8 +5,8 @@ import {cleanCell, type TableRow} from '#lib/tables'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
-import {type ListImportColumns, type RowProblem, mergeRowProblems} from '../../workbook/listed.ts'
-import {validateLineTypeAndLevel, orderLineFields, renewalFields} from '../line/line.fields.ts'
+import {type ListImportColumns, mergeRowProblems, type RowProblem} from '../../workbook/list-import.ts'
+import {orderLineFields, renewalFields, validateLineTypeAndLevel} from '../line/line.fields.ts'
 import type {OrderLineInput} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'
 import {buildRenewalOrderLine} from '../renewal/renewal.ts'
@@ -76,7 +76,8 @@ export type ParsedAnnexField = AnnexField | 'surname' | 'toPlace'
 export type AnnexRow = TableRow<ParsedAnnexField>
 export type AnnexOfficialFinder = (nationalId: string, name: string) => {id: string} | RowProblem
 
-export const formatAnnexRowName = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
+export const formatAnnexRowName = ({values: {name, surname}}: AnnexRow): string =>
+  [name, surname].filter(Boolean).join(' ')
 
 const newLine = rowSchema(orderLineFields, validateLineTypeAndLevel)
 const renewalLine = rowSchema(renewalFields).transform(buildRenewalOrderLine)
@@ -97,7 +98,10 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: An
     if (read.ok && !typeOfLevel(read.level)) input.toPositionType ||= read.type ?? ''
   }
   const read = action === 'renew' ? renewalLine.safeParse(input) : newLine.safeParse(input)
-  const problems = mergeRowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(toAnnexCellProblem))])
+  const problems = mergeRowProblems(row, [
+    ...found,
+    ...(read.success ? [] : zodProblems(read.error).map(toAnnexCellProblem)),
+  ])
   return problems.length === 0 && read.success ? {given: read.data as OrderLineInput} : {problems}
 }
 

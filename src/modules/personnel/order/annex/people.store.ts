@@ -4,8 +4,8 @@ import type {Keys} from '#lib'
 import {findOfficialsByName} from '#services/accounts'
 import {fullName, isSameName} from '#thai'
 import {nationalIdIndex} from '../../official/official-row.ts'
-import type {RowProblem} from '../../workbook/listed.ts'
-import {type AnnexRow, annexHeadings, formatAnnexRowName, type AnnexOfficialFinder} from './annex.ts'
+import type {RowProblem} from '../../workbook/list-import.ts'
+import {type AnnexOfficialFinder, type AnnexRow, annexHeadings, formatAnnexRowName} from './annex.ts'
 
 /** Loads the officials for all annex rows at once, and returns a function that finds one by national ID or name. */
 export async function createAnnexOfficialFinder(

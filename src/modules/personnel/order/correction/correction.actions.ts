@@ -3,7 +3,7 @@ import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Message, notFound} from '#lib'
 import {isOwnMatter} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
-import {updateMandateCitations, endOrderMandatesForOfficials} from '#services/mandates'
+import {endOrderMandatesForOfficials, updateMandateCitations} from '#services/mandates'
 import {addDays, mentionsName} from '#thai'
 import {applyDueOfficialChanges} from '../../official/forthcoming/index.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
@@ -14,26 +14,37 @@ import {datedTables} from '../../official/official-file.store.ts'
 import {leftService} from '../../official/official-status.ts'
 import {listOfficialIdsAndNames} from '../../official/signers.ts'
 import {buildMandateOrderCitation, createLineMandates} from '../acting/acting.actions.ts'
-import {updateRecordedOrderNumber, toOrderHeadingColumns} from '../draft/draft.actions.ts'
+import {toOrderHeadingColumns, updateRecordedOrderNumber} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.fields.ts'
 import {applyOrderLines} from '../effect/effect.actions.ts'
 import {validateOrderBeforeIssue, validateOrderLines} from '../effect/effect.ts'
 import {findLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
-import {assertNoLineProblems, lastOrderLineNumber, validateOrderLineInputs, buildOrderLineRows} from '../line/line.actions.ts'
+import {
+  assertNoLineProblems,
+  buildOrderLineRows,
+  lastOrderLineNumber,
+  validateOrderLineInputs,
+} from '../line/line.actions.ts'
 import type {OrderLineInput} from '../line/line.ts'
 import {assertPlausibleOrderLine} from '../line/line.warnings.ts'
 import {isOrderAboutActor} from '../order.actions.ts'
-import {listOrderLines, setOrderLinesAppliedAt, officialsByIds, orderById, orderLines, orders} from '../order.store.ts'
-import {applyOrdersJob, secondmentReturnDate, grantsMandate, type LineProblem, undoesAnotherOrder, formatOrderNumber} from '../order.ts'
+import {listOrderLines, officialsByIds, orderById, orderLines, orders, setOrderLinesAppliedAt} from '../order.store.ts'
+import {
+  applyOrdersJob,
+  formatOrderNumber,
+  grantsMandate,
+  type LineProblem,
+  secondmentReturnDate,
+  undoesAnotherOrder,
+} from '../order.ts'
 import {findSupersededRenewals} from '../renewal/renewal.actions.ts'
 import {parseRenewalDetails} from '../renewal/renewal.ts'
 import {encryptOrderScans} from '../secret-scans.ts'
 import {assertValidOrderSigner, hasValidOrderSigner, recordOrderSignature} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
-import {releaseOrderLineRowIds, isOrderBeingUndone} from './correction.store.ts'
+import {isOrderBeingUndone, releaseOrderLineRowIds} from './correction.store.ts'
 import {isOrderCorrectable, type OrderCorrectionReason} from './correction.ts'
-
 
 type Lines = readonly OrderLineTable[]
 
@@ -62,14 +73,18 @@ async function reapplyLines(tx: Tx, input: LineCorrection): Promise<LineProblem[
   const problems = await validateCorrectedLines(tx, order, right)
   if (problems.length > 0) return problems
   await replaceMandates(tx, input)
-  if (order.state === 'applied') await applyOrderLines(tx, order, right, await lockOfficials(tx.db, listOfficialIds(right)))
+  if (order.state === 'applied')
+    await applyOrderLines(tx, order, right, await lockOfficials(tx.db, listOfficialIds(right)))
   await recordEvents(tx, input, before)
   for (const line of right) if (secondmentReturnDate(line) !== null) await applyDueOfficialChanges(tx, line.officialId)
   return []
 }
 
 async function validateCorrectedLines(tx: Tx, order: OrderTable, right: Lines): Promise<LineProblem[]> {
-  const found = order.state === 'applied' ? await validateAsOfEffectiveDate(tx, order, right) : await validateOrderBeforeIssue(tx.db, order)
+  const found =
+    order.state === 'applied'
+      ? await validateAsOfEffectiveDate(tx, order, right)
+      : await validateOrderBeforeIssue(tx.db, order)
   const byLine = new Map(found.map(({lineId, problems}) => [lineId, problems]))
   const questions = await listMissingTransferDetails(tx.db, order, right)
   return right
@@ -162,7 +177,8 @@ export async function correctOrderHeading(tx: Tx, deps: Deps, id: string, input:
   const changes = {...payload, heldUp: null, ...(waits && {state: 'in-force' as const, appliedAt: null})}
   const next = {...order, ...changes}
   await assertMovable(tx, order, next)
-  if (order.issuer !== next.issuer || formatOrderNumber(order) !== formatOrderNumber(next)) await updateRecordedOrderNumber(tx, deps, order, next)
+  if (order.issuer !== next.issuer || formatOrderNumber(order) !== formatOrderNumber(next))
+    await updateRecordedOrderNumber(tx, deps, order, next)
   const checksUnits = order.effectiveOn !== next.effectiveOn && (await hasValidOrderSigner(tx, deps, id))
   await orders.change(tx, order, changes, 'heading-changed', {reason})
   if (signature.some((column) => order[column] !== next[column])) await recordOrderSignature(tx, deps, next)
@@ -199,7 +215,9 @@ async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Pr
   if (order.effectiveOn !== next.effectiveOn) return lines
   if (formatOrderNumber(order) === formatOrderNumber(next)) return []
   const past = new Set(await findSupersededRenewals(db, lines))
-  return lines.filter((line) => line.action === 'renew' && !parseRenewalDetails(line)?.contractNumber && !past.has(line))
+  return lines.filter(
+    (line) => line.action === 'renew' && !parseRenewalDetails(line)?.contractNumber && !past.has(line),
+  )
 }
 
 /**
@@ -221,7 +239,8 @@ export async function correctOrderLine(
   if (lineId !== null && !line) throw notFound()
   if (line && line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   const row = input && (await buildCorrectedLine(tx, order, lines, line, input))
-  const [added] = row && row.officialId !== line?.officialId ? await listOfficialIdsAndNames(tx.db, [row.officialId]) : []
+  const [added] =
+    row && row.officialId !== line?.officialId ? await listOfficialIdsAndNames(tx.db, [row.officialId]) : []
   if (added && mentionsName(order.signedByName ?? '', added.name))
     throw invalidField('officialId', 'paperRecord.signer.concerned')
   const hadValidSigner = await hasValidOrderSigner(tx, deps, id)

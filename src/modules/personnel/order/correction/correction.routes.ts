@@ -3,13 +3,24 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import type {Ctx, Routes} from '#web'
-import {validateOrderNumberYear, orderHeadingEditFields, toOrderHeading, toOrderHeadingFormValues, omitPaperFieldsIfOwnOrder} from '../draft/draft.fields.ts'
-import {orderPathAtLine, registerOrderLineForms, loadLineOfficialName, requireOrderWithLine} from '../line/line.routes.ts'
+import {
+  omitPaperFieldsIfOwnOrder,
+  orderHeadingEditFields,
+  toOrderHeading,
+  toOrderHeadingFormValues,
+  validateOrderNumberYear,
+} from '../draft/draft.fields.ts'
+import {
+  loadLineOfficialName,
+  orderPathAtLine,
+  registerOrderLineForms,
+  requireOrderWithLine,
+} from '../line/line.routes.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
 import {loadOrderSignerSuggestions, orderForms} from '../order-forms.ts'
 import type {OrderTable} from '../tables.ts'
 import {correctOrderHeading, correctOrderLine} from './correction.actions.ts'
-import {orderCorrectionPath, isOrderCorrectable} from './correction.ts'
+import {isOrderCorrectable, orderCorrectionPath} from './correction.ts'
 
 const correctionRoutePath = orderCorrectionPath(':id')
 

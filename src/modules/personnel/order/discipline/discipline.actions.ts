@@ -1,6 +1,12 @@
 import type {Deps, Tx} from '#core'
 import {conflict, Refusal} from '#lib'
-import {orderRegister, parseDocumentNumber, registerYear, issueRegisterNumber, formatDocumentNumber} from '#services/registers'
+import {
+  formatDocumentNumber,
+  issueRegisterNumber,
+  orderRegister,
+  parseDocumentNumber,
+  registerYear,
+} from '#services/registers'
 import {findCurrentEntry, insertEntryVersions, supersedeEntry} from '../../entry/entry.store.ts'
 import {buildNewEntryRow} from '../../entry/entry-batch.actions.ts'
 import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
@@ -12,7 +18,7 @@ import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {applyOrderLines, buildOrderAppliedEvent} from '../effect/effect.actions.ts'
 import {findLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
 import {listOrderLines, orderLines, orders} from '../order.store.ts'
-import {listDatedKindsWritten, formatOrderNumber} from '../order.ts'
+import {formatOrderNumber, listDatedKindsWritten} from '../order.ts'
 import {prepareDisciplinaryOrder, restorePenaltyEntry} from './discipline.store.ts'
 import type {DisciplinaryOrderInput} from './discipline.ts'
 
@@ -63,7 +69,8 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
   orders.tell(tx, order, 'issued', payload)
   await orderLines.add(tx, {...line, appliedAt: tx.now}, 'line-added', {unitId: provinceId}, line.id)
   if (listDatedKindsWritten(line).length > 0)
-    for (const {row, next} of await applyOrderLines(tx, order, [line], people)) tx.record(buildOrderAppliedEvent(order, row, next))
+    for (const {row, next} of await applyOrderLines(tx, order, [line], people))
+      tx.record(buildOrderAppliedEvent(order, row, next))
   const written = formatDocumentNumber(taken)
   const cited = `คำสั่ง${issuer} ที่ ${written}`
   if (cancels !== null) await cancel(tx, cancels, row, `ยกเลิกโดย${cited}`)

@@ -6,14 +6,18 @@ import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService, resolveOfficialStatus, suspended} from '../../official/official-status.ts'
-import {fillLinesFromPositions, validateLinePositions, linkLinesToPositions} from '../line/line.posts.store.ts'
+import {fillLinesFromPositions, linkLinesToPositions, validateLinePositions} from '../line/line.posts.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
-import {loadLatestStartDates, orderLineById, officialsByIds} from '../order.store.ts'
+import {loadLatestStartDates, officialsByIds, orderLineById} from '../order.store.ts'
 import {type DisciplineAction, listDatedKindsWritten, statusAfterOrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
 
-async function loadServiceState(db: Reader, row: OfficialRow, {orderedOn, earlier, fromPaper, becomes}: DisciplinaryOrderInput) {
+async function loadServiceState(
+  db: Reader,
+  row: OfficialRow,
+  {orderedOn, earlier, fromPaper, becomes}: DisciplinaryOrderInput,
+) {
   const status = (await loadDatedRowsInForce(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
   const line = status && (await orderLineById(db, String(status.id)))
   const isOut = row.status === leftService
@@ -25,7 +29,11 @@ async function loadServiceState(db: Reader, row: OfficialRow, {orderedOn, earlie
 
 type ServiceState = Awaited<ReturnType<typeof loadServiceState>>
 
-function chooseAction({kind, becomes, positionNumber}: DisciplinaryOrderInput, row: OfficialRow, serviceState: ServiceState): DisciplineAction {
+function chooseAction(
+  {kind, becomes, positionNumber}: DisciplinaryOrderInput,
+  row: OfficialRow,
+  serviceState: ServiceState,
+): DisciplineAction {
   const {isOut, hasLeft, isAway} = serviceState
   if (becomes === 'suspended') return 'suspend'
   if (becomes === 'removed') return 'remove-pending'
@@ -54,10 +62,18 @@ export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOr
   }
   const ids = {id: newId(), backId: newId(), orderId: newId(), place: 1, toPositionId: null}
   const details = cut ? JSON.stringify({cut}) : null
-  const bare: OrderLineTable = {...ids, action, ...toOrderLineColumns(payload), details, heldBefore: null, appliedAt: null}
+  const bare: OrderLineTable = {
+    ...ids,
+    action,
+    ...toOrderLineColumns(payload),
+    details,
+    heldBefore: null,
+    appliedAt: null,
+  }
   const [line = bare] = await fillLinesFromPositions(db, await linkLinesToPositions(db, [bare], people))
   // a change of pay alone begins no earlier than the salary that it changes
-  const since = line.toSalary !== null && !statusAfterOrderAction[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
+  const since =
+    line.toSalary !== null && !statusAfterOrderAction[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
   const effectiveOn = since > input.effectiveOn ? since : input.effectiveOn
   const plan: DisciplinePlan = {
     action,
@@ -78,7 +94,13 @@ export const planDiscipline = async (db: Reader, input: DisciplinaryOrderInput):
  * Validates a disciplinary order against the personnel file. Unlike other orders, it may start on the same date as the
  * previous row, such as a dismissal on the first day of a suspension.
  */
-async function validatePlan(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: ServiceState) {
+async function validatePlan(
+  db: Reader,
+  row: OfficialRow,
+  line: OrderLineTable,
+  plan: DisciplinePlan,
+  now: ServiceState,
+) {
   const {action, effectiveOn, positionNumber, returns} = plan
   const problems: DisciplinePlan['problems'] = []
   const add = (about: 'day' | 'file', key: string, values = {}) =>
@@ -88,7 +110,8 @@ async function validatePlan(db: Reader, row: OfficialRow, line: OrderLineTable, 
   const kinds = listDatedKindsWritten(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
   // A change of pay alone may be backdated, because later salary rounds are then amended.
-  const latest = (await loadLatestStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
+  const latest =
+    (await loadLatestStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}

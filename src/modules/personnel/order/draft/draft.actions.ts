@@ -6,7 +6,7 @@ import {withdrawReturnedRequest} from '#services/approvals'
 import {freeOutsideNumber, recordOutsideNumber} from '#services/registers'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {toStoredYesNo} from '../line/line.ts'
-import {lockDraftOrder, isOrderAboutActor} from '../order.actions.ts'
+import {isOrderAboutActor, lockDraftOrder} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
 import {isDisciplinaryOrderKind, type OrderKind, undoesAnotherOrder} from '../order.ts'
 import {encryptOrderScans} from '../secret-scans.ts'
@@ -55,7 +55,10 @@ async function createDraft(tx: Tx, unitId: string, from: OrderSource, input: Hea
 }
 
 /** Converts heading input that needs conversion to the order's stored columns. */
-export const toOrderHeadingColumns = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
+export const toOrderHeadingColumns = (
+  kind: OrderKind,
+  {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>,
+) => ({
   secret: secret ? 1 : 0,
   delegationCited: toStoredYesNo(delegationCited),
   correctsOrderId: undoesAnotherOrder(kind) ? correctsOrderId : null,
@@ -120,7 +123,12 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
 }
 
 /** Updates a recorded order's entry in the number register to match its new heading. */
-export async function updateRecordedOrderNumber(tx: Tx, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
+export async function updateRecordedOrderNumber(
+  tx: Tx,
+  deps: Deps,
+  order: OrderTable,
+  next: OrderTable,
+): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
   await freeOutsideNumber(tx, 'Order', order.id)

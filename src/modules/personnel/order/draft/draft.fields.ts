@@ -3,9 +3,9 @@ import {documentYearRange, parseDocumentNumber} from '#services/registers'
 import {field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
 import {omitFormFields} from '../../fields.ts'
-import {toYesNoFormValue, orderFactFields} from '../facts/facts.fields.ts'
+import {orderFactFields, toYesNoFormValue} from '../facts/facts.fields.ts'
 import {orderSignatureFields} from '../order.fields.ts'
-import {type OrderKind, orderKinds, undoesAnotherOrder, formatOrderNumber} from '../order.ts'
+import {formatOrderNumber, type OrderKind, orderKinds, undoesAnotherOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 
 export const orderKindField = field.select(orderKinds, 'order.kind', {label: 'order.kindTitle'})
@@ -54,8 +54,16 @@ export type RecordedOrder = NewOrder & ReturnType<typeof toRecordedOrderColumns>
 
 export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {version: number}
 
-export const validateCorrectedOrderChoice = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
-  kind && undoesAnotherOrder(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
+export const validateCorrectedOrderChoice = ({
+  kind,
+  correctsOrderId,
+}: {
+  kind?: OrderKind
+  correctsOrderId?: string | null
+}) =>
+  kind && undoesAnotherOrder(kind) && correctsOrderId === null
+    ? [problemAt('correctsOrderId', 'form.choiceRequired')]
+    : []
 
 /**
  * Validates the year of an order number, which may be entered with the number, in its own field, or identically in
@@ -86,7 +94,15 @@ export const pickOrderHead = ({
   secret,
 })
 
-export const toRecordedOrderColumns = ({issuer, orderedBy, number, numberYear, orderedOn, signedByName, signedByPost}: Paper) => ({
+export const toRecordedOrderColumns = ({
+  issuer,
+  orderedBy,
+  number,
+  numberYear,
+  orderedOn,
+  signedByName,
+  signedByPost,
+}: Paper) => ({
   issuer,
   ...(orderedBy !== undefined && {orderedBy}),
   orderedOn,
@@ -102,7 +118,8 @@ export const toRecordedOrderColumns = ({issuer, orderedBy, number, numberYear, o
  */
 export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadFields}
 
-export const omitPaperFieldsIfOwnOrder = ({origin}: OrderTable): object => (origin === 'own' ? omitFormFields(recordedOrderFields) : {})
+export const omitPaperFieldsIfOwnOrder = ({origin}: OrderTable): object =>
+  origin === 'own' ? omitFormFields(recordedOrderFields) : {}
 
 export const toOrderHeading = ({origin}: OrderTable, input: Head & Paper) => ({
   ...pickOrderHead(input),

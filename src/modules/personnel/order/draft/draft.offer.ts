@@ -62,7 +62,11 @@ async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: 
 }
 
 /** Finds a draft of the province's own order that the user may edit. Only such a draft can still cite a resolution. */
-export const findDraftOrderForResolution = (db: Reader, ability: Ability, id: string): Promise<OrderTable | undefined> =>
+export const findDraftOrderForResolution = (
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<OrderTable | undefined> =>
   db
     .selectFrom('personnelOrder')
     .selectAll()

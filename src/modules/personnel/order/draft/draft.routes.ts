@@ -8,22 +8,22 @@ import {unansweredOrderFacts} from '../facts/facts.fields.ts'
 import {addFirstOfficialToOrder} from '../line/line.actions.ts'
 import {findOfficialForOrder} from '../line/line.store.ts'
 import {parseRequestedOfficialId} from '../line/line.ts'
-import {orderProvince, listCorrectableOrders} from '../order.store.ts'
-import {orderKinds, orderPath, ordersPath, undoesAnotherOrder, formatOrderNumber} from '../order.ts'
-import {orderCrumbs, loadOrderSignerSuggestions, orderForms, requireDraftOrder} from '../order-forms.ts'
+import {listCorrectableOrders, orderProvince} from '../order.store.ts'
+import {formatOrderNumber, orderKinds, orderPath, ordersPath, undoesAnotherOrder} from '../order.ts'
+import {loadOrderSignerSuggestions, orderCrumbs, orderForms, requireDraftOrder} from '../order-forms.ts'
 import {changeOrderHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
 import {
-  validateCorrectedOrderChoice,
-  validateOrderNumberYear,
+  omitPaperFieldsIfOwnOrder,
   orderHeadFields,
   orderHeadingEditFields,
+  orderKindField,
+  pickOrderHead,
+  recordedOrderFields,
   toOrderHeading,
   toOrderHeadingFormValues,
-  pickOrderHead,
-  orderKindField,
-  recordedOrderFields,
   toRecordedOrderColumns,
-  omitPaperFieldsIfOwnOrder,
+  validateCorrectedOrderChoice,
+  validateOrderNumberYear,
 } from './draft.fields.ts'
 
 const orderRoutePath = orderPath(':id')
@@ -33,7 +33,11 @@ const maxOrderOptions = 200
  * The fields for a new order. The hidden `official` is the person preselected when the order is started from another
  * page.
  */
-const newFields = {kind: orderKindField, ...orderHeadFields, official: field.hidden(z.unknown().transform(parseRequestedOfficialId))}
+const newFields = {
+  kind: orderKindField,
+  ...orderHeadFields,
+  official: field.hidden(z.unknown().transform(parseRequestedOfficialId)),
+}
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */
 export function orderDraftRoutes(router: Routes, deps: Deps): void {
@@ -73,7 +77,11 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     fields: {...recordedOrderFields, ...newFields},
     check: (input) => [...validateCorrectedOrderChoice(input), ...validateOrderNumberYear(input)],
     run: async (tx, {id}, {kind, official, ...input}) =>
-      addFirstOfficialToOrder(tx, await recordOrder(tx, deps, id, {kind, ...pickOrderHead(input), ...toRecordedOrderColumns(input)}), official),
+      addFirstOfficialToOrder(
+        tx,
+        await recordOrder(tx, deps, id, {kind, ...pickOrderHead(input), ...toRecordedOrderColumns(input)}),
+        official,
+      ),
     flash: 'order.said.recorded',
   })
 
@@ -82,7 +90,10 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     path: `${orderRoutePath}/heading`,
     requireOpen: requireDraftOrder,
     fields: orderHeadingEditFields,
-    adapt: (order) => ({...omitPaperFieldsIfOwnOrder(order), ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null})}),
+    adapt: (order) => ({
+      ...omitPaperFieldsIfOwnOrder(order),
+      ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null}),
+    }),
     widgets,
     merges: true,
     values: toOrderHeadingFormValues,
@@ -91,7 +102,8 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
       ...validateCorrectedOrderChoice({kind, ...input}),
       ...(origin === 'own' ? [] : validateOrderNumberYear(input)),
     ],
-    run: (tx, order, input, {version}) => changeOrderHeading(tx, deps, order.id, {...toOrderHeading(order, input), version}),
+    run: (tx, order, input, {version}) =>
+      changeOrderHeading(tx, deps, order.id, {...toOrderHeading(order, input), version}),
     flash: 'order.said.headingChanged',
   })
   form('discard', {

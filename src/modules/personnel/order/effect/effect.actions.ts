@@ -9,22 +9,33 @@ import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
-import {toOfficialColumns, recalculateOfficialColumns, type OfficialRow, toPostingColumns} from '../../official/official-row.ts'
-import {servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
+import {
+  type OfficialRow,
+  recalculateOfficialColumns,
+  toOfficialColumns,
+  toPostingColumns,
+} from '../../official/official-row.ts'
+import {resolveOfficialStatus, servesElsewhere, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {archiveCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {OfficialDatedRow} from '../../tables.ts'
 import {linkLinesToPositions} from '../line/line.posts.store.ts'
-import {dueOrders, listOrderLines, setOrderLinesAppliedAt, orderById, orderLines, orders} from '../order.store.ts'
-import {secondmentReturnDate, listDatedKindsWritten, type LineProblem, isDepartureAction, undoesAnotherOrder} from '../order.ts'
+import {dueOrders, listOrderLines, orderById, orderLines, orders, setOrderLinesAppliedAt} from '../order.store.ts'
+import {
+  isDepartureAction,
+  type LineProblem,
+  listDatedKindsWritten,
+  secondmentReturnDate,
+  undoesAnotherOrder,
+} from '../order.ts'
 import {renewContracts} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {recordDepartmentTransfers} from '../transfer/transfer.actions.ts'
 import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
 import type {DepartmentTransfer} from '../transfer/transfer.ts'
-import {validateOrderLines, officialValuesAfterLine} from './effect.ts'
+import {officialValuesAfterLine, validateOrderLines} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
-import {findBackdatedPromotions, withPosting, propagateBackdatedChanges} from './late-rows.ts'
+import {findBackdatedPromotions, propagateBackdatedChanges, withPosting} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
@@ -59,7 +70,8 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   )
   const problems = await validateOrderLines(tx.db, order, named, officials)
   if (problems.length > 0) throw new OrderBlockedError(problems)
-  for (const {row, next} of await applyOrderLines(tx, order, named, officials)) tx.record(buildOrderAppliedEvent(order, row, next))
+  for (const {row, next} of await applyOrderLines(tx, order, named, officials))
+    tx.record(buildOrderAppliedEvent(order, row, next))
   await setOrderLinesAppliedAt(tx.db, order.id, tx.now)
   const after = {effectiveOn: order.effectiveOn, lines: named.length}
   await orders.change(tx, order, {state: 'applied', appliedAt: tx.now, heldUp: null}, 'applied', {after})
@@ -101,7 +113,12 @@ async function recordBlockingProblems(tx: Tx, id: string, problems: LineProblem[
   await orders.change(tx, order, {heldUp: text}, 'held-up')
 }
 
-async function writeLineEffects(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked: ReadonlyMap<string, OfficialRow>) {
+async function writeLineEffects(
+  tx: Tx,
+  order: OrderTable,
+  lines: OrderLineTable[],
+  locked: ReadonlyMap<string, OfficialRow>,
+) {
   const promotions = await findBackdatedPromotions(tx.db, lines, order.effectiveOn)
   const transfers = await planDepartmentTransfers(
     tx.db,
@@ -162,7 +179,13 @@ const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
   return kind === 'salary' ? {salary: row.salary} : toStoredOfficialStatus(resolveOfficialStatus(row))
 }
 
-const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string | null, pending: number): OfficialDatedRow => ({
+const datedRow = (
+  tx: Tx,
+  id: string,
+  officialId: string,
+  validFrom: string | null,
+  pending: number,
+): OfficialDatedRow => ({
   id,
   officialId,
   validFrom,

@@ -13,8 +13,15 @@ import {isSalaryAmendment} from '../increase/increase.ts'
 import {validateLinePositions} from '../line/line.posts.store.ts'
 import {loadSalariesFromDate} from '../line/line.store.ts'
 import {pickValuesSetByLine} from '../line-values.ts'
-import {type LatestStartDates, loadLatestStartDates, listOrderLines, officialsByIds, orderById} from '../order.store.ts'
-import {appointmentOrderActions, grantsMandate, listDatedKindsWritten, type LineProblem, type OrderAction, undoesAnotherOrder} from '../order.ts'
+import {type LatestStartDates, listOrderLines, loadLatestStartDates, officialsByIds, orderById} from '../order.store.ts'
+import {
+  appointmentOrderActions,
+  grantsMandate,
+  type LineProblem,
+  listDatedKindsWritten,
+  type OrderAction,
+  undoesAnotherOrder,
+} from '../order.ts'
 import {validateRenewalLines} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
@@ -110,7 +117,11 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
  * later changes that depend on the original, and for its mandates, which start automatically. Its other entries would
  * conflict with the original, which stays in force until the effective date.
  */
-export async function validateOrderBeforeIssue(db: Reader, order: OrderTable, read?: OrderLineTable[]): Promise<LineProblem[]> {
+export async function validateOrderBeforeIssue(
+  db: Reader,
+  order: OrderTable,
+  read?: OrderLineTable[],
+): Promise<LineProblem[]> {
   const lines = read ?? (await listOrderLines(db, order.id))
   // Missing transfer details are reported only for a draft, whose entries, including imported ones, can still be
   // completed.
@@ -121,7 +132,8 @@ export async function validateOrderBeforeIssue(db: Reader, order: OrderTable, re
 async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<LineProblem[]> {
   if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
   const original = await orderById(db, order.correctsOrderId ?? '')
-  const resting = original?.state === 'applied' ? await findLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
+  const resting =
+    original?.state === 'applied' ? await findLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
   if (!lines.some(actingValidator.concerns)) return resting
   const people = await officialsByIds(
     db,

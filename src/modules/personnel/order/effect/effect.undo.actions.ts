@@ -9,12 +9,12 @@ import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables, supersedeDatedRows} from '../../official/official-file.store.ts'
-import {recalculateOfficialColumns, type OfficialRow} from '../../official/official-row.ts'
+import {type OfficialRow, recalculateOfficialColumns} from '../../official/official-row.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {parseIncreaseFigures} from '../increase/increase.ts'
 import {listOrderLines, orders} from '../order.store.ts'
-import {listDatedKindsWritten, type LineProblem, orderActions, formatOrderNumber} from '../order.ts'
+import {formatOrderNumber, type LineProblem, listDatedKindsWritten, orderActions} from '../order.ts'
 import {findSupersededRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoDepartmentTransfers} from '../transfer/transfer.actions.ts'
@@ -117,7 +117,8 @@ async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderL
  * Whether an entry was entered manually rather than calculated. No later salary depends on such an entry: salaries are
  * absolute amounts, and rounds calculated from it are amended.
  */
-const isManualLine = (line: OrderLineTable) => orderActions.some((each) => each === line.action) && !parseIncreaseFigures(line)
+const isManualLine = (line: OrderLineTable) =>
+  orderActions.some((each) => each === line.action) && !parseIncreaseFigures(line)
 
 /**
  * Finds the entries that cannot be undone because a later change follows their dated rows, naming the later order if
@@ -126,7 +127,9 @@ const isManualLine = (line: OrderLineTable) => orderActions.some((each) => each 
 export async function findLinesWithLaterChanges(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
   const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
   for (const kind of kinds) {
-    const own = lines.filter((line) => listDatedKindsWritten(line).includes(kind) && !(kind === 'salary' && isManualLine(line)))
+    const own = lines.filter(
+      (line) => listDatedKindsWritten(line).includes(kind) && !(kind === 'salary' && isManualLine(line)),
+    )
     const ids = own.map(({officialId}) => officialId)
     const latest = await latestRows(db, kind, ids)
     for (const line of own) {

@@ -4,7 +4,7 @@ import {inBatches, insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
-import {recalculateOfficialColumns, type OfficialRow, toPostingColumns} from '../../official/official-row.ts'
+import {type OfficialRow, recalculateOfficialColumns, toPostingColumns} from '../../official/official-row.ts'
 import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
 import {parseIncreaseFigures} from '../increase/increase.ts'
 import {pickValuesSetByLine} from '../line-values.ts'
@@ -40,7 +40,9 @@ export async function findBackdatedPromotions(db: Reader, lines: Lines, on: Day)
 }
 
 export const withPosting = (row: OfficialRow, posting: Posting | undefined): OfficialRow =>
-  posting ? ({...row, ...toPostingColumns({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow) : row
+  posting
+    ? ({...row, ...toPostingColumns({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow)
+    : row
 
 type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
 
@@ -48,7 +50,12 @@ type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
  * Carries backdated salaries and promotions forward into later dated rows, after the entries' own rows are written.
  * @returns the changes, each with the official's row as of today
  */
-export async function propagateBackdatedChanges(tx: Tx, changes: Change[], promotions: Map<string, Promotion>, on: Day) {
+export async function propagateBackdatedChanges(
+  tx: Tx,
+  changes: Change[],
+  promotions: Map<string, Promotion>,
+  on: Day,
+) {
   const following = ({id: lineId, officialId}: OrderLineTable, validFrom: Day | null) => {
     const pending = Number((validFrom ?? '') > tx.today)
     return {id: newId(), officialId, lineId, validFrom, pending, recordedAt: tx.now, supersededAt: null}
@@ -56,7 +63,9 @@ export async function propagateBackdatedChanges(tx: Tx, changes: Change[], promo
   const peopleOf = (some: Change[]) => some.map(({row}) => row.id)
   const giving = changes.filter(({line}) => line.toSalary !== null)
   const latest = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(giving), endOfTime)
-  const paid = giving.filter(({line}) => latest.get(line.officialId)?.id !== line.id || parseIncreaseFigures(line)?.restated)
+  const paid = giving.filter(
+    ({line}) => latest.get(line.officialId)?.id !== line.id || parseIncreaseFigures(line)?.restated,
+  )
   // Of two rows with the same date the higher id wins, but an entry's id dates from when it was typed, so a new row may
   // be needed.
   const onDay = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(paid), on)

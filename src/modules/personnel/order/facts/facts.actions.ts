@@ -1,4 +1,4 @@
-import {hasChangedFields, type EventExtras, type Tx} from '#core'
+import {type EventExtras, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {orderLineById, orderLines, orders} from '../order.store.ts'
 import {activeOrderStates} from '../order.ts'

@@ -2,8 +2,8 @@
 // unknown; undefined means not submitted, which keeps the stored value.
 import type {z} from 'zod'
 import type {Translate} from '#core'
-import {field, type Input, buildTranslatedOptions} from '#web'
-import {optionalYesNo, optionalChoice, optionalThaiDate, optionalWholeNumber} from '#web/fields'
+import {buildTranslatedOptions, field, type Input} from '#web'
+import {optionalChoice, optionalThaiDate, optionalWholeNumber, optionalYesNo} from '#web/fields'
 import {administrations} from '../../position/position.ts'
 import {orderAuthorities} from '../order.ts'
 

@@ -3,11 +3,17 @@ import {forbidden, notFound} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, idParam, type Routes} from '#web'
 import {omitFormFields} from '../../fields.ts'
-import {orderLineById, officialsByIds, orders} from '../order.store.ts'
+import {officialsByIds, orderLineById, orders} from '../order.store.ts'
 import {appointmentOrderActions, orderLinePath, orderPath, resignationOrderActions} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
 import {recordLineFacts} from './facts.actions.ts'
-import {toYesNoFormValue, appointmentFactFields, orderLineFactFields, orderFactFields, resignationFactFields} from './facts.fields.ts'
+import {
+  appointmentFactFields,
+  orderFactFields,
+  orderLineFactFields,
+  resignationFactFields,
+  toYesNoFormValue,
+} from './facts.fields.ts'
 
 const lineRoutePath = orderLinePath(':line')
 
@@ -68,6 +74,7 @@ export function orderLineFactRoutes(router: Routes, deps: Deps): void {
 async function orderWithLine(ctx: Ctx, deps: Deps) {
   const line = await orderLineById(deps.db, idParam(ctx, 'line'))
   const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))
-  if (!line || !order || ![...appointmentOrderActions, ...resignationOrderActions].includes(line.action)) throw notFound()
+  if (!line || !order || ![...appointmentOrderActions, ...resignationOrderActions].includes(line.action))
+    throw notFound()
   return {...order, line, isResignation: resignationOrderActions.includes(line.action)}
 }

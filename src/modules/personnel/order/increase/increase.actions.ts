@@ -3,13 +3,19 @@ import {conflict, newId} from '#lib'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {copyWording} from '#services/documents'
 import {validateOrderLines} from '../effect/effect.ts'
-import {serializeValuesBeforeOrder} from '../eve.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
 import {insertOrderLines, orders} from '../order.store.ts'
 import type {LineProblem} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {serializeValuesBeforeOrder} from '../values-before.store.ts'
 import {findReplacedSalaryOrder} from './increase.store.ts'
-import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, salaryOrderWordingKey, parseIncreaseTerms} from './increase.ts'
+import {
+  folderMemoKind,
+  type IncreaseFigures,
+  type IncreaseTerms,
+  parseIncreaseTerms,
+  salaryOrderWordingKey,
+} from './increase.ts'
 
 export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
   Partial<
@@ -68,7 +74,11 @@ async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Pr
 }
 
 /** Updates the pool's budget figures printed on a draft salary order. A submitted order stays unchanged. */
-export async function updateDraftOrderBudget(tx: Tx, id: string, figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>) {
+export async function updateDraftOrderBudget(
+  tx: Tx,
+  id: string,
+  figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>,
+) {
   const order = await orders.locked(tx, id, null)
   const terms = JSON.stringify({...parseIncreaseTerms(order), ...figures})
   if (order.state === 'draft' && terms !== order.terms) await orders.change(tx, order, {terms})

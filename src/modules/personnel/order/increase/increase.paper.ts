@@ -7,7 +7,13 @@ import type {PostingColumns} from '../../tables.ts'
 import {formatOrderNumber} from '../order.ts'
 import {orderBlankDots} from '../paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {parseIncreaseFigures, type IncreaseFigures, type MonthAmount, sumMonthlyAmounts, parseIncreaseTerms} from './increase.ts'
+import {
+  type IncreaseFigures,
+  type MonthAmount,
+  parseIncreaseFigures,
+  parseIncreaseTerms,
+  sumMonthlyAmounts,
+} from './increase.ts'
 
 const money = (satang: number | null) => (satang ? formatBaht(satang) : '-')
 const hundredths = (value: number | null) => (value === null ? '-' : (value / 100).toFixed(2))
@@ -79,7 +85,11 @@ function arrearsRow({line, name, arrears = [], arrearsBefore = []}: PersonWithFi
  * Builds the text and annex of a salary increase order. For a special pay order, `cited` is the increase order on which
  * it is based.
  */
-export function buildIncreaseOrderContent(order: OrderTable, persons: readonly Person[], cited: OrderTable | undefined) {
+export function buildIncreaseOrderContent(
+  order: OrderTable,
+  persons: readonly Person[],
+  cited: OrderTable | undefined,
+) {
   const people = persons.map((each) => ({
     ...each,
     ...(parseIncreaseFigures(each.line) as IncreaseFigures),
@@ -90,7 +100,9 @@ export function buildIncreaseOrderContent(order: OrderTable, persons: readonly P
   const {calculated, raised, specialPay} = sumIncreaseFigures(people)
   const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
   const isSpecial = order.kind === 'special-pay'
-  const source = cited ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? orderBlankDots} เรื่อง ${cited.subject}` : ''
+  const source = cited
+    ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? orderBlankDots} เรื่อง ${cited.subject}`
+    : ''
   const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
   const increases = people.map(rowOf)
   const agencies = new Set(increases.map(({agency}) => agency))

@@ -1,7 +1,7 @@
 // The single approval memorandum for a folder of salary orders. It gives the totals, and its annexes list the people.
 
 import type {Reader} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {officialNames} from '../../official/official-records.store.ts'
@@ -9,13 +9,13 @@ import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 import {arrearsText, formatIncreaseHeadcount, sumIncreaseFigures} from './increase.paper.ts'
 import {
-  isSalaryAmendment,
-  parseIncreaseFigures,
   folderMemoKind,
   type IncreaseFigures,
   type IncreaseTerms,
-  sumMonthlyAmounts,
+  isSalaryAmendment,
+  parseIncreaseFigures,
   parseIncreaseTerms,
+  sumMonthlyAmounts,
 } from './increase.ts'
 
 const baht = (satang: number) => `${formatBaht(satang)} บาท`
@@ -53,7 +53,11 @@ const annexOf = ({subject, people}: OrderWithPeople): DocumentBlock[] => [
   {
     kind: 'table',
     head: [numericCell('ที่'), documentCell('ชื่อ'), documentCell('ผล')],
-    rows: people.map((each, at) => [numericCell(String(at + 1)), documentCell(each.name), documentCell(resultText(each))]),
+    rows: people.map((each, at) => [
+      numericCell(String(at + 1)),
+      documentCell(each.name),
+      documentCell(resultText(each)),
+    ]),
   },
 ]
 
@@ -67,7 +71,8 @@ function factsOf(orders: OrderWithPeople[]): string {
     return `แก้ไขผล ${raised.length || special.length} รายการ คำนวณถึงวันที่ ${distinct(orders.map(({arrearsUntil}) => formatDay(arrearsUntil ?? '', 'th', 'long')))} ตกเบิกรวม ${total(1)} เรียกคืนรวม ${total(-1)} แยกรายเดือนไว้ในบัญชีแนบท้าย`
   }
   return distinct([
-    raised[0] && `${formatIncreaseHeadcount(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(sumIncreaseFigures(raised).raised)}`,
+    raised[0] &&
+      `${formatIncreaseHeadcount(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(sumIncreaseFigures(raised).raised)}`,
     special[0] && `ให้ค่าตอบแทนพิเศษ ${special.length} ราย เดือนละ ${baht(sumIncreaseFigures(special).specialPay)}`,
   ])
 }

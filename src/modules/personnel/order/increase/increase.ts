@@ -91,7 +91,8 @@ export const parseIncreaseFigures = ({details}: Pick<OrderLineTable, 'details'>)
   readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
 
 /** Whether an entry gives no increase. Such an official is listed only so that the order states the reason. */
-export const isZeroIncreaseLine = (line: Pick<OrderLineTable, 'details'>): boolean => parseIncreaseFigures(line)?.percent === 0
+export const isZeroIncreaseLine = (line: Pick<OrderLineTable, 'details'>): boolean =>
+  parseIncreaseFigures(line)?.percent === 0
 
 /** Whether an order amends an earlier order of its salary round, replacing the results of only the people it lists. */
 export const isSalaryAmendment = (order: OrderTable): boolean =>

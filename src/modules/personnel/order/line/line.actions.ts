@@ -8,11 +8,11 @@ import {visibleUnits} from '../../unit/unit.store.ts'
 import {type ActingLine, buildActingOrderLine} from '../acting/acting.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {resolveOrderAction, listOrderLines, officialsByIds, orderLines} from '../order.store.ts'
+import {listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
 import {crossesProvince, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {fillLinesFromPositions, linkLinesToPositions} from './line.posts.store.ts'
-import {type OrderLineInput, blankOrderLine, toOrderLineColumns} from './line.ts'
+import {blankOrderLine, type OrderLineInput, toOrderLineColumns} from './line.ts'
 import {assertPlausibleOrderLine} from './line.warnings.ts'
 
 /** The acting user and the database, as needed to validate order entries. */
@@ -83,7 +83,13 @@ export async function changeOrderLine(tx: Tx, orderId: string, lineId: string, i
   const officials = await officialsByIds(tx.db, [line.officialId])
   assertNoLineProblems(await validateOrderLineInputs(tx, others, [payload], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await buildOrderLineRows(tx.db, order, line.place - 1, [payload], officials)) {
+  for (const {id: _, backId: __, ...row} of await buildOrderLineRows(
+    tx.db,
+    order,
+    line.place - 1,
+    [payload],
+    officials,
+  )) {
     await assertPlausibleOrderLine(tx.db, order, {...line, ...row}, input)
     await orderLines.change(tx, line, row, 'line-changed', more)
   }

@@ -2,7 +2,7 @@
 
 import {approverOffices} from '#core'
 import {field, type Input, type Option, plainOptions} from '#web'
-import {optionalTickedValues, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
+import {choices, optionalChoice, optionalNumberText, optionalTickedValues, problemAt} from '#web/fields'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
 import {crossesProvince, datedKindsByAction, type OrderAction} from '../order.ts'
@@ -31,7 +31,10 @@ export const orderLineFields = {
   ...resignationFactFields,
 }
 
-export const validateLineTypeAndLevel = ({toPositionType: type, toPositionLevel: level}: Partial<Input<typeof orderLineFields>>) =>
+export const validateLineTypeAndLevel = ({
+  toPositionType: type,
+  toPositionLevel: level,
+}: Partial<Input<typeof orderLineFields>>) =>
   type && level && !levelBelongsTo(level, type)
     ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
     : []

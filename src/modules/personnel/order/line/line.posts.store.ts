@@ -8,7 +8,7 @@ import {loadPositionHoldings} from '../../position/position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from '../../position/position-link.store.ts'
 import {listPositionNumberSpellings} from '../../position/position-link.ts'
 import {officialsByIds} from '../order.store.ts'
-import {vacatesPosition, datedKindsByAction} from '../order.ts'
+import {datedKindsByAction, vacatesPosition} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
@@ -87,7 +87,9 @@ export async function validateLinePositions(
   const lines = await linkLinesToPositions(db, untitled, people)
   const repeated = findDuplicatePositions(lines)
   const unavailable = await findUnavailablePositions(db, lines, order.effectiveOn)
-  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(listPositionNumberSpellings))]
+  const numbers = [
+    ...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(listPositionNumberSpellings)),
+  ]
   const input = await findPositionsFilledByOtherOrders(db, order.id, numbers, order.effectiveOn)
   return new Map(
     lines.map((line) => {
@@ -104,7 +106,11 @@ export async function validateLinePositions(
  * Reports, by entry id, positions that are abolished, frozen, or occupied by someone who does not leave by that date
  * through this order, another order or retirement. Runs at most four queries.
  */
-async function findUnavailablePositions(db: Reader, lines: readonly OrderLineTable[], on: Day): Promise<Map<string, Message[]>> {
+async function findUnavailablePositions(
+  db: Reader,
+  lines: readonly OrderLineTable[],
+  on: Day,
+): Promise<Map<string, Message[]>> {
   const posts = await postsOf(db, lines)
   const found = new Map<string, Message[]>()
   if (posts.size === 0) return found

@@ -6,18 +6,30 @@ import {loadApprovalKinds} from '#services/approvals'
 import {fullName} from '#thai'
 import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {omitFormFields} from '../../fields.ts'
-import {unusualConfirmationFields, hideUnneededConfirmation, isBrowserSubmission, areUnusualValuesConfirmed} from '../../official/unusual.ts'
-import {toMandateKind, parseGrantedAuthority} from '../acting/acting.ts'
+import {
+  areUnusualValuesConfirmed,
+  hideUnneededConfirmation,
+  isBrowserSubmission,
+  unusualConfirmationFields,
+} from '../../official/unusual.ts'
+import {parseGrantedAuthority, toMandateKind} from '../acting/acting.ts'
 import type {OrderCorrectionReason} from '../correction/correction.ts'
 import {toYesNoFormValue, unansweredOrderFacts} from '../facts/facts.fields.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
-import {resolveOrderAction, findLineInOrder, officialsByIds} from '../order.store.ts'
+import {findLineInOrder, officialsByIds, resolveOrderAction} from '../order.store.ts'
 import {orderLinesPerPage, orderPath} from '../order.ts'
-import {requireEditableOrder, orderForms, requireDraftOrder} from '../order-forms.ts'
+import {orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
 import {buildRenewalOrderLine, parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addOrderLine, changeOrderLine, removeOrderLine, validateActingLineInput} from './line.actions.ts'
-import {actingFields, allOrderLineFields, validateLineTypeAndLevel, orderLineFields, orderLineWidgets, renewalFields} from './line.fields.ts'
+import {
+  actingFields,
+  allOrderLineFields,
+  orderLineFields,
+  orderLineWidgets,
+  renewalFields,
+  validateLineTypeAndLevel,
+} from './line.fields.ts'
 import {loadOrderLineOptions} from './line.store.ts'
 import {type OrderLineInput, parseRequestedOfficialId} from './line.ts'
 
@@ -64,7 +76,11 @@ type LineFormConfig = {
 }
 
 /** The forms to add a line and to change one. The kind of the order decides their fields. */
-export function registerOrderLineForms(router: Routes, deps: Deps, {base, isCorrection, requireOpen, write}: LineFormConfig): void {
+export function registerOrderLineForms(
+  router: Routes,
+  deps: Deps,
+  {base, isCorrection, requireOpen, write}: LineFormConfig,
+): void {
   const linesPath = `${base(':id')}/lines`
   for (const [path, postTo, isNew] of [
     [`${linesPath}/new`, linesPath, true],
@@ -110,7 +126,9 @@ export function registerOrderLineForms(router: Routes, deps: Deps, {base, isCorr
 }
 
 async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
-  const order: OrderWithLine = isNew ? {...(await requireEditableOrder(ctx, deps)), line: null} : await requireOrderWithLine(ctx, deps)
+  const order: OrderWithLine = isNew
+    ? {...(await requireEditableOrder(ctx, deps)), line: null}
+    : await requireOrderWithLine(ctx, deps)
   const {caller, body} = ctx.state
   const does = await resolveOrderAction(deps.db, order)
   const matters = toMandateKind(does ?? '') && (await loadApprovalKinds(deps.modules))
@@ -121,7 +139,12 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
   // searched once, and only if the form is shown
   let search: ReturnType<typeof loadOrderLineOptions> | undefined
   const found = () =>
-    (search ??= loadOrderLineOptions(deps, caller.ability, q, parseRequestedOfficialId(ctx.query.official ?? body.officialId)))
+    (search ??= loadOrderLineOptions(
+      deps,
+      caller.ability,
+      q,
+      parseRequestedOfficialId(ctx.query.official ?? body.officialId),
+    ))
   return {...order, does, matters, acting, fields, q, found}
 }
 
@@ -166,5 +189,9 @@ async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {stat
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return validateActingLineInput(tx, deps, parseFields(acting, body))
   if (does === 'renew') return buildRenewalOrderLine(parseFields(renewalFields, body))
-  return {...parseFields(orderLineFields, body), confirmed: areUnusualValuesConfirmed(body), byPerson: isBrowserSubmission(body)}
+  return {
+    ...parseFields(orderLineFields, body),
+    confirmed: areUnusualValuesConfirmed(body),
+    byPerson: isBrowserSubmission(body),
+  }
 }

@@ -8,7 +8,7 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import type {OfficialDatedRow} from '../../tables.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
-import {appointmentOrderActions, activeOrderStates} from '../order.ts'
+import {activeOrderStates, appointmentOrderActions} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** Loads an official, or returns null if the user may not add that official to an order. */
@@ -23,7 +23,9 @@ const maxSearchResults = 20
 export async function loadOrderLineOptions({db}: Deps, ability: Ability, q: string, id: string | null = null) {
   const directory = await unitDirectory(db)
   const named = id === null ? null : await findOfficialForOrder(db, ability, id)
-  const rows = named ? [{...named, name: fullName(named)}] : await searchCorrectableOfficials(db, ability, q, maxSearchResults)
+  const rows = named
+    ? [{...named, name: fullName(named)}]
+    : await searchCorrectableOfficials(db, ability, q, maxSearchResults)
   return {
     q,
     officials: rows.map((row) => ({
@@ -84,7 +86,11 @@ export async function loadSalariesFromDate(db: Reader, lines: readonly OrderLine
  * An official's past or expected departure. `on` is the first date of absence. `on` or `how` is null if the register
  * does not record it.
  */
-export type ExpectedDeparture = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'moved' | 'other' | null}
+export type ExpectedDeparture = {
+  officialId: string
+  on: Day | null
+  how: 'resigned' | 'retired' | 'moved' | 'other' | null
+}
 
 const reasons = {
   resign: 'resigned',
@@ -98,7 +104,11 @@ const reasons = {
  * Lists the past or expected departures of officials, including those in draft orders. Use it only to warn a case
  * manager; base decisions on `departure/`.
  */
-export async function listExpectedDepartures(db: Reader, ids: readonly string[], today: Day): Promise<ExpectedDeparture[]> {
+export async function listExpectedDepartures(
+  db: Reader,
+  ids: readonly string[],
+  today: Day,
+): Promise<ExpectedDeparture[]> {
   if (ids.length === 0) return []
   const [officials, statuses, lines] = await Promise.all([
     db.selectFrom('official').select(['id', 'status', 'retiresOn']).where('id', 'in', ids).execute(),

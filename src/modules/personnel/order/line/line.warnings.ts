@@ -1,21 +1,21 @@
 // Warnings about unusual values in order entries, shown to the people who enter, submit or sign the order.
 
 import type {Reader, Translate} from '#core'
-import {pluckIds, invalid, type Message} from '#lib'
+import {invalid, type Message, pluckIds} from '#lib'
 import {findExpectedLeaverIds} from '../../departure/departure.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {loadOverseers} from '../../official/overseer.store.ts'
-import {withConfirmationRequest, findUnusualOfficialValues} from '../../official/unusual.ts'
+import {findUnusualOfficialValues, withConfirmationRequest} from '../../official/unusual.ts'
 import {mapUnitsToDepartments} from '../../position/department.ts'
-import {listPositionNumberHolders, departmentPositionKey} from '../../position/shared-post.store.ts'
+import {departmentPositionKey, listPositionNumberHolders} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
 import {validateLinePositionLevel} from '../effect/effect.ts'
-import {loadValuesBeforeOrder} from '../eve.store.ts'
 import {pickValuesSetByLine} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
-import {vacatesPosition, undoesAnotherOrder} from '../order.ts'
+import {undoesAnotherOrder, vacatesPosition} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {listOfficialsVacatingByOrder} from './line.posts.store.ts'
 import {loadSalariesFromDate} from './line.store.ts'
 import type {OrderLineInput} from './line.ts'
@@ -41,7 +41,12 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
  * Checks a line that was typed into a form.
  * @throws Refusal invalid for a level that the official cannot have, and for unusual values that were not confirmed
  */
-export async function assertPlausibleOrderLine(db: Reader, order: OrderTable, line: OrderLineTable, input: OrderLineInput) {
+export async function assertPlausibleOrderLine(
+  db: Reader,
+  order: OrderTable,
+  line: OrderLineTable,
+  input: OrderLineInput,
+) {
   const {confirmed, byPerson = false} = input
   for (const {before, after} of await changesOf(db, order, [line])) {
     const unusual = (confirmed ? [] : findUnusualOfficialValues(before, after, order.effectiveOn, byPerson)).map(
@@ -83,7 +88,12 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
     const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
     const key = next?.isOfRound ? 'order.beforeRound' : 'order.beforeLater'
     if (next) messages.push({key, values: {day: next.validFrom ?? '', salary: next.salary ?? 0}})
-    if (line.action === 'move-in' && order.appliedAt === null && !undoesAnotherOrder(order.kind) && before.status !== leftService)
+    if (
+      line.action === 'move-in' &&
+      order.appliedAt === null &&
+      !undoesAnotherOrder(order.kind) &&
+      before.status !== leftService
+    )
       messages.push({key: 'order.wasElsewhere'})
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
@@ -97,7 +107,11 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
  * Finds the entries that assign a position number which another official still holds. For registered positions,
  * `validateLinePositions` rejects this instead.
  */
-async function findSharedPositionNumbers(db: Reader, changes: readonly Change[], on: string): Promise<Set<OrderLineTable>> {
+async function findSharedPositionNumbers(
+  db: Reader,
+  changes: readonly Change[],
+  on: string,
+): Promise<Set<OrderLineTable>> {
   const numbered = changes.filter(
     ({line, before, after}) => line.toPositionId === null && after.positionNumber !== before.positionNumber,
   )
@@ -106,7 +120,9 @@ async function findSharedPositionNumbers(db: Reader, changes: readonly Change[],
   const wanted = new Set(numbered.map(({after}) => departments.get(after.unitId)))
   const unitIds = [...departments.keys()].filter((id) => wanted.has(departments.get(id)))
   const numbers = new Set(numbered.map(({after}) => departmentPositionKey(after, departments)))
-  const holders = (await listPositionNumberHolders(db, unitIds)).filter((holder) => numbers.has(departmentPositionKey(holder, departments)))
+  const holders = (await listPositionNumberHolders(db, unitIds)).filter((holder) =>
+    numbers.has(departmentPositionKey(holder, departments)),
+  )
   const leaving = new Set([
     ...changes.filter(({line}) => vacatesPosition(line)).map(({before}) => before.id),
     ...(await listOfficialsVacatingByOrder(db, pluckIds(holders), on)),
@@ -114,5 +130,7 @@ async function findSharedPositionNumbers(db: Reader, changes: readonly Change[],
   ])
   const staying = holders.filter(({id}) => !leaving.has(id))
   const seats = new Set(staying.map((holder) => departmentPositionKey(holder, departments)))
-  return new Set(numbered.filter(({after}) => seats.has(departmentPositionKey(after, departments))).map(({line}) => line))
+  return new Set(
+    numbered.filter(({after}) => seats.has(departmentPositionKey(after, departments))).map(({line}) => line),
+  )
 }

@@ -3,8 +3,8 @@ import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {crossesProvince, orderPath, orderStatusBadge, formatOrderNumber} from '../order.ts'
-import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {crossesProvince, formatOrderNumber, orderPath, orderStatusBadge} from '../order.ts'
+import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import {type IssuedOrder, listIssuedOrdersForOfficial} from './list.store.ts'
 
 type OwnOrder = IssuedOrder & {isReinstatement: boolean}
@@ -16,7 +16,11 @@ export type PersonnelFileOrder = {order: OwnOrder; readable: boolean}
  * Lists the issued orders about an official, newest first. A secret order is included only if the user may read the
  * order itself.
  */
-export async function listPersonnelFileOrders(db: Reader, ability: Ability, row: OfficialRow): Promise<PersonnelFileOrder[]> {
+export async function listPersonnelFileOrders(
+  db: Reader,
+  ability: Ability,
+  row: OfficialRow,
+): Promise<PersonnelFileOrder[]> {
   if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
   const issued = await listIssuedOrdersForOfficial(db, row.id)
   const reinstatements = await findReinstatementIds(db, issued)

@@ -1,26 +1,26 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, pluckIds} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, splitRowsIntoBatches, listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes, type Sheet, splitRowsIntoBatches} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, pageHead, buildPager, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {buildPager, type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {loadVisibleOfficialNames} from '../../position/position.store.ts'
-import {encodeKeysetCursor, decodeKeysetCursor} from '../../position/position-list.ts'
-import {unitExportEvent, unitDirectory} from '../../unit/unit-directory.ts'
+import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
+import {unitDirectory, unitExportEvent} from '../../unit/unit-directory.ts'
 import {countOrderLines} from '../order.store.ts'
-import {orderPath, ordersPath, orderStatusBadge, formatOrderNumber} from '../order.ts'
-import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
+import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {orderBatchSize, ordersSource, readOrderBatches} from './list.source.ts'
-import {countOrders, listOrders, listOrderNumberYears} from './list.store.ts'
+import {countOrders, listOrderNumberYears, listOrders} from './list.store.ts'
 import {
-  type OrderFilterName,
-  orderFilterNames,
-  orderFilterChoices,
-  orderFilterToParams,
   type OrderFilter,
-  orderListSortOrders,
+  type OrderFilterName,
+  orderFilterChoices,
+  orderFilterNames,
+  orderFilterToParams,
   orderListPageSize,
+  orderListSortOrders,
   readOrderFilter,
 } from './list.ts'
 
@@ -33,7 +33,8 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   const list = await arrangeList(ctx, ordersSource(db, ability, filter, t), {pageSize: orderListPageSize})
   const rows = list.rows ?? (await listOrders(db, ability, filter, {from, limit: orderListPageSize + 1}))
   const {officialId} = filter
-  const official = officialId === null ? undefined : (await loadVisibleOfficialNames(db, ability, [officialId])).get(officialId)
+  const official =
+    officialId === null ? undefined : (await loadVisibleOfficialNames(db, ability, [officialId])).get(officialId)
   const counts = await countOrderLines(db, pluckIds(rows))
   const reinstatements = await findReinstatementIds(db, rows)
   const total = list.total ?? (await countOrders(db, ability, filter))
@@ -94,7 +95,10 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
 const filterValueLabel = (name: OrderFilterName, value: string, t: Translate): string => t(`order.${name}.${value}`)
 
 function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: withQuery(ordersPath, orderFilterToParams(filter, name))})
+  const chip = (name: string, label: string) => ({
+    label,
+    href: withQuery(ordersPath, orderFilterToParams(filter, name)),
+  })
   return [
     ...orderFilterNames.flatMap((name) => {
       const value = filter.only[name]
@@ -110,7 +114,8 @@ async function filtersOf(ctx: Ctx, {db}: Deps) {
   const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
   const fields = orderFilterToParams(filter)
-  const options = (name: OrderFilterName) => orderFilterChoices[name].map((value) => ({value, label: filterValueLabel(name, value, t)}))
+  const options = (name: OrderFilterName) =>
+    orderFilterChoices[name].map((value) => ({value, label: filterValueLabel(name, value, t)}))
   return {
     list: t('order.title'),
     back: withQuery(ordersPath, fields),
@@ -150,7 +155,9 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
   const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
   async function* rows(arranged: OrderTable[] | null): AsyncGenerator<WrittenCell[], undefined> {
-    for await (const batch of arranged ? splitRowsIntoBatches(arranged, orderBatchSize) : readOrderBatches(db, ability, filter)) {
+    for await (const batch of arranged
+      ? splitRowsIntoBatches(arranged, orderBatchSize)
+      : readOrderBatches(db, ability, filter)) {
       const counts = await countOrderLines(db, pluckIds(batch))
       const reinstatements = await findReinstatementIds(db, batch)
       for (const row of batch) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)

@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import type {ListSource} from '#services/lists'
 import {countOrderLines} from '../order.store.ts'
 import {orderStates} from '../order.ts'
-import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {listOrders} from './list.store.ts'
 import type {OrderFilter} from './list.ts'
@@ -40,7 +40,11 @@ export const ordersSource = (
       value: ({number, numberYear}) => number && `${numberYear} ${number.padStart(20, '0')}`,
       sortOnly: true,
     },
-    {name: 'kind', label: t('order.kindTitle'), value: (row) => formatOrderKind(row.kind, row.isReinstatement ?? false, t)},
+    {
+      name: 'kind',
+      label: t('order.kindTitle'),
+      value: (row) => formatOrderKind(row.kind, row.isReinstatement ?? false, t),
+    },
     {name: 'issuer', label: t('order.issuer'), value: (row) => row.issuer},
     {
       name: 'people',

@@ -3,8 +3,8 @@ import {
   type Ability,
   cachedQuery,
   columnContains,
-  type Database,
   columnMatchesSearch,
+  type Database,
   type Reader,
   readInBatches,
   type SqlCondition,
@@ -33,7 +33,10 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
   // Treat text without letters as an order number only, because searching people by it would match position numbers.
   const person = /\p{L}/u.test(text) ? searchText(text) : ''
   return query.where((where) => {
-    const found: Expression<SqlBool>[] = [columnMatchesSearch(where.ref('subject'), text), ...numberCondition(text, where)]
+    const found: Expression<SqlBool>[] = [
+      columnMatchesSearch(where.ref('subject'), text),
+      ...numberCondition(text, where),
+    ]
     if (person !== '')
       found.push(
         where(

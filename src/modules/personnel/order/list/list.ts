@@ -43,7 +43,10 @@ export function readOrderFilter(query: OfficialListParams): OrderFilter {
 }
 
 /** Converts the filter to query parameters, omitting the parameter named `without`. */
-export function orderFilterToParams({text, year, officialId, only, ordering}: OrderFilter, without = ''): [string, string][] {
+export function orderFilterToParams(
+  {text, year, officialId, only, ordering}: OrderFilter,
+  without = '',
+): [string, string][] {
   const order = ordering === 'recorded' ? '' : ordering
   const all = Object.entries({q: text, year: String(year ?? ''), official: officialId ?? '', ...only, order})
   return all.filter(([name, value]) => value !== '' && name !== without)

@@ -3,22 +3,22 @@
 import {type Caller, can, type Translate} from '#core'
 import {fullName, type Lang} from '#thai'
 import {confirmButton} from '#web'
-import {officialPath, formatPositionName} from '../../official/official.ts'
+import {formatPositionName, officialPath} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
 import {describeGrantedAuthority} from '../acting/acting.ts'
-import {orderCorrectionPath, isOrderCorrectable} from '../correction/correction.ts'
+import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {describeSalaryDeduction} from '../discipline/index.ts'
-import type {ValuesBeforeOrder} from '../eve.store.ts'
-import {parseIncreaseFigures, isZeroIncreaseLine} from '../increase/increase.ts'
-import {type LineWarning, formatOrderLineWarning} from '../line/line.warnings.ts'
+import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
+import {formatOrderLineWarning, type LineWarning} from '../line/line.warnings.ts'
 import {orderPath, undoesAnotherOrder} from '../order.ts'
 import {formatNewPosition} from '../paper/paper.text.ts'
 import {formatOrderKind} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type DepartmentAffiliation, describeAffiliation} from '../transfer/transfer.ts'
+import type {ValuesBeforeOrder} from '../values-before.store.ts'
 
 export type OrderLinesData = {
   order: OrderTable
@@ -41,7 +41,12 @@ export const canSeeOfficialSalary = (ability: Caller['ability'], row: OfficialRo
  */
 type Viewer = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
 
-export function buildOrderLineItem(line: OrderLineTable, row: OfficialRow | undefined, read: OrderLinesData, reading: Viewer) {
+export function buildOrderLineItem(
+  line: OrderLineTable,
+  row: OfficialRow | undefined,
+  read: OrderLinesData,
+  reading: Viewer,
+) {
   const {directory, order, warnings, eve} = read
   const {ability, t} = reading
   const name = row ? fullName(row) : ''
@@ -74,7 +79,11 @@ export function buildOrderLineItem(line: OrderLineTable, row: OfficialRow | unde
     action:
       seesPay && isZeroIncreaseLine(line)
         ? t('order.notRaised')
-        : formatOrderKind(line.action === 'annul-penalty' ? order.kind : line.action, read.reinstatements.has(line.id), t),
+        : formatOrderKind(
+            line.action === 'annul-penalty' ? order.kind : line.action,
+            read.reinstatements.has(line.id),
+            t,
+          ),
     before: [
       before.filter(Boolean).join(' '),
       payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),

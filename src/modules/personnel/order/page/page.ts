@@ -1,38 +1,59 @@
 import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
-import {decisionPath, differencesNotice, findVisibleDecision, findLastSignerComment} from '#services/approvals'
+import {decisionPath, differencesNotice, findLastSignerComment, findVisibleDecision} from '#services/approvals'
 import {listFileViewsForUser} from '#services/files'
 import {loadSignerNotes} from '#services/from-paper'
-import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
+import {historyModel, loadTimeline, type RecordTimeline} from '#services/history'
 import {formatDay, fullName, type Lang, searchText} from '#thai'
-import {callout, confirmButton, fact, type Panel, pageHead, buildPager, loadRecordPanels, buildStageProgress, withQuery} from '#web'
+import {
+  buildPager,
+  buildStageProgress,
+  callout,
+  confirmButton,
+  fact,
+  loadRecordPanels,
+  type Panel,
+  pageHead,
+  withQuery,
+} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {annexColumns, annexesPath} from '../annex/annex.ts'
-import {orderCorrectionPath, isOrderCorrectable} from '../correction/correction.ts'
+import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {validateOrderBeforeIssue} from '../effect/effect.ts'
-import {loadPrintedValuesBeforeOrder} from '../eve.store.ts'
 import {orderShowsRestrictedPay, redactOrderPreamble} from '../hidden-pay.ts'
 import {listOrderLineWarnings} from '../line/line.warnings.ts'
 import {describeAuthorityLimits} from '../line-terms.ts'
-import {isOrderAboutActor, canDraftOrders} from '../order.actions.ts'
-import {resolveOrderAction, countOrderLines, listOrderLinesPage, listOrderLines, officialsByIds, orders} from '../order.store.ts'
+import {canDraftOrders, isOrderAboutActor} from '../order.actions.ts'
 import {
+  countOrderLines,
+  listOrderLines,
+  listOrderLinesPage,
+  officialsByIds,
+  orders,
+  resolveOrderAction,
+} from '../order.store.ts'
+import {
+  formatOrderNumber,
   isDisciplinaryOrderKind,
   type LineProblem,
-  orderLinesPerPage,
   type OrderState,
+  orderLinesPerPage,
   orderPath,
-  ordersPath,
   orderStatusBadge,
-  formatOrderNumber,
+  ordersPath,
 } from '../order.ts'
-import {orderDifferences, findPendingOrderRequest, isIssuedAsSigned} from '../proposal.actions.ts'
-import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
-import {findRequestBeforeSignerChanges, roundAmendmentNotice, signerChangesNotice} from '../signer-changes/signer-changes.ts'
+import {findPendingOrderRequest, isIssuedAsSigned, orderDifferences} from '../proposal.actions.ts'
+import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
+import {
+  findRequestBeforeSignerChanges,
+  roundAmendmentNotice,
+  signerChangesNotice,
+} from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadAffiliationsAfterOrder} from '../transfer/transfer.store.ts'
-import {type OrderLinesData, buildOrderLineItem, canSeeOfficialSalary} from './line.page.ts'
+import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
+import {buildOrderLineItem, canSeeOfficialSalary, type OrderLinesData} from './line.page.ts'
 
 /** The stages of the province's own order, from draft to applied. */
 const ownOrderStages: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
@@ -213,7 +234,11 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
     ...(order.cites === null ? [] : [fact(t('order.cites'), order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact(t('order.resolutionCited'), order.resolutionCited)]),
     ...(original
-      ? [fact(t('order.correctsOrderId'), formatOrderNumber(original) ?? original.subject, {href: orderPath(original.id)})]
+      ? [
+          fact(t('order.correctsOrderId'), formatOrderNumber(original) ?? original.subject, {
+            href: orderPath(original.id),
+          }),
+        ]
       : []),
     ...(requestId ? [fact(t('order.decision'), t('order.decision'), {href: decisionPath(requestId)})] : []),
     ...(changedRequestId
@@ -237,10 +262,16 @@ export async function loadOrderPage(
   const {db} = deps
   const {ability} = caller
   const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
-  const lines = await listOrderLinesPage(db, order.id, {...params, text: searchText(params.q), limit: orderLinesPerPage + 1})
+  const lines = await listOrderLinesPage(db, order.id, {
+    ...params,
+    text: searchText(params.q),
+    limit: orderLinesPerPage + 1,
+  })
   const problems = await problemsNow(deps, order)
   const warnings =
-    warnedStates.includes(order.state) && !order.terms ? await listOrderLineWarnings(db, order, await listOrderLines(db, order.id)) : []
+    warnedStates.includes(order.state) && !order.terms
+      ? await listOrderLineWarnings(db, order, await listOrderLines(db, order.id))
+      : []
   const named = [...lines, ...problems.slice(0, maxShownProblems), ...warnings].map(({officialId}) => officialId)
   const read: OrderPageData = {
     order: {...order, preamble: (await redactOrderPreamble(db, ability, order)) ?? null},
@@ -252,7 +283,10 @@ export async function loadOrderPage(
     reinstatements: await findReinstatementIds(db, [order]),
     belongings: await loadAffiliationsAfterOrder(db, order, lines),
     limits: new Map(
-      await Array.fromAsync(lines, async (line) => [line.id, await describeAuthorityLimits(deps, db, order, line)] as const),
+      await Array.fromAsync(
+        lines,
+        async (line) => [line.id, await describeAuthorityLimits(deps, db, order, line)] as const,
+      ),
     ),
     listed: await acceptsAnnex(db, order),
     directory: await unitDirectory(db),
@@ -287,10 +321,16 @@ export async function buildOrderDifferencesNotice(deps: Deps, {ability}: Caller,
   return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
 }
 
-async function loadRejectionRemarks(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {
+async function loadRejectionRemarks(
+  db: Reader,
+  {ability}: Caller,
+  {state, decisionId}: OrderTable,
+): Promise<string | null> {
   if (decisionId === null || state === 'proposed') return null
   const request = await findVisibleDecision(db, ability, decisionId)
-  return request?.readable && ['returned', 'rejected'].includes(request.state) ? findLastSignerComment(db, decisionId) : null
+  return request?.readable && ['returned', 'rejected'].includes(request.state)
+    ? findLastSignerComment(db, decisionId)
+    : null
 }
 
 /** Whether people can be added to this order from a workbook. */

@@ -10,7 +10,7 @@ import {formatOrderKind} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import type {PrintedOrderPerson} from './paper.people.ts'
-import {joinOrderPhrases, formatNewPosition} from './paper.text.ts'
+import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
 import type {PrintedOrderContent} from './paper.wording.ts'
 
 const t = translator('th')

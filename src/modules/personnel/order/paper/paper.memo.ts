@@ -30,7 +30,11 @@ const defaultWording = `
  * Builds the body of an order's approval memorandum. The submitter may edit the opinion, but the warnings are a
  * required placeholder and cannot be left out.
  */
-export function buildOrderMemoBody(order: OrderTable, lines: OrderLineTable[], {kind, table, count, warned, undone}: Facts) {
+export function buildOrderMemoBody(
+  order: OrderTable,
+  lines: OrderLineTable[],
+  {kind, table, count, warned, undone}: Facts,
+) {
   const conditions = lines.flatMap((line) => {
     const terms = frozenLineTerms(line)
     return terms.conditions ? textBlock(`ลำดับที่ ${line.place} ${terms.conditions}`) : []
@@ -69,7 +73,9 @@ export function buildLegacyOrderMemo(order: OrderTable, {kind, table, count, war
     opening: `ขอเสนอคำสั่ง${issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
     blocks: [
       headingBlock('1. ข้อเท็จจริง'),
-      textBlock(joinOrderPhrases(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null)),
+      textBlock(
+        joinOrderPhrases(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null),
+      ),
       ...(count > 0 ? [table] : []),
       headingBlock('2. ข้อกฎหมาย'),
       textBlock(cites === null ? 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ' : `การออกคำสั่งนี้อาศัยอำนาจตาม ${cites}`),

@@ -2,21 +2,21 @@
 
 import {type Caller, can, type Deps, type Reader, translator} from '#core'
 import {notFound, readJson} from '#lib'
-import {listRecordDecisions, findOfficeHolderOn} from '#services/approvals'
+import {findOfficeHolderOn, listRecordDecisions} from '#services/approvals'
 import {
   applyWording,
-  type DocumentTemplate,
   type BuiltDocument,
-  listDocumentEditions,
-  redactModelPassages,
-  type NamedEntity,
-  findSignedOriginal,
-  type RequireAuthor,
-  rewordedBody,
   type DocumentSheet,
+  type DocumentTemplate,
+  findSignedOriginal,
+  listDocumentEditions,
+  markWithheld,
+  type NamedEntity,
+  type RequireAuthor,
+  redactModelPassages,
+  rewordedBody,
   toDocumentView,
   unarchivedDocumentsQuery,
-  markWithheld,
 } from '#services/documents'
 import type {Day} from '#thai'
 import {listFilesMergedInto} from '../../duplicate/duplicate.store.ts'
@@ -26,17 +26,17 @@ import {readableNationalId} from '../../official/official-row.ts'
 import {documentBodyToParagraphs} from '../../paragraphs.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {loadPrintedValuesBeforeOrder} from '../eve.store.ts'
 import {listFolderOrders} from '../folder.store.ts'
 import {buildIncreaseOrderContent, nationalIdPassage, totalsPassage} from '../increase/increase.paper.ts'
 import {parseIncreaseTerms} from '../increase/increase.ts'
-import {listOrderLineWarnings, formatOrderLineWarning} from '../line/line.warnings.ts'
+import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
 import {currentLineTerms, frozenLineTerms} from '../line-terms.ts'
 import {listOrderLines, officialsByIds, orderById, orders} from '../order.store.ts'
 import {isDisciplinaryOrderKind, orderKinds, orderPath} from '../order.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from '../pay-amounts.ts'
 import {findReinstatementIds} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
+import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
 import {buildPrintedAnnexRow, type PrintedOrderPerson} from './paper.people.ts'
 import {orderFrame} from './paper.text.ts'
@@ -61,7 +61,11 @@ async function loadOrderOfficials(db: Reader, order: OrderTable) {
  * Returns a test of whether the user may see a withheld pay passage of an order. A passage's key is the official's id,
  * or `totalsPassage`.
  */
-export async function loadOrderPayVisibility(db: Reader, order: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
+export async function loadOrderPayVisibility(
+  db: Reader,
+  order: OrderTable,
+  {ability}: Caller,
+): Promise<(what: string) => boolean> {
   const people = await loadOrderOfficials(db, order)
   const seen = new Set([...people].flatMap(([id, row]) => (can(ability, 'read', 'Official', row, 'salary') ? id : [])))
   return (what) => (what === totalsPassage ? seen.size === people.size : seen.has(what))
@@ -92,7 +96,8 @@ export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
 
 /** The request that has frozen an order. `isLegacy`: the request dates from before wording could be edited. */
 export async function findFrozenOrderRequest(db: Reader, {id, folderId, state}: OrderTable) {
-  const [request] = state === 'draft' || state === 'discarded' ? [] : await listRecordDecisions(db, 'Order', folderId ?? id)
+  const [request] =
+    state === 'draft' || state === 'discarded' ? [] : await listRecordDecisions(db, 'Order', folderId ?? id)
   if (!request) return null
   const names = readJson(request.names ?? '{}')
   return {id: request.id, isLegacy: !('orderText' in names), orderText: names.orderText, warnings: names.warnings ?? ''}
@@ -141,7 +146,12 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
   })
   if (warnings.length === 0) return []
   const model = {title: t('order.warningsHeading'), crumbs: [], back: orderPath(order.id), warnings}
-  return [{view: 'personnel/order/warnings', model: redactModelPassages(model, await loadOrderPayVisibility(db, order, caller))}]
+  return [
+    {
+      view: 'personnel/order/warnings',
+      model: redactModelPassages(model, await loadOrderPayVisibility(db, order, caller)),
+    },
+  ]
 }
 
 /** Builds the signing copies of the orders in a request. The number and date are left to be written by hand. */
@@ -155,7 +165,10 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
     const {model} = await applyWording(db, orderDocumentTemplate.name, order.id, drawn)
     // those who pass this copy on, sign it or read its scan may not see national ids
     const toSign = {...model, hasNationalIds: false}
-    sheets.push({view: orderDocumentTemplate.view, model: redactModelPassages(toSign, await loadOrderPayVisibility(db, order, caller))})
+    sheets.push({
+      view: orderDocumentTemplate.view,
+      model: redactModelPassages(toSign, await loadOrderPayVisibility(db, order, caller)),
+    })
   }
   return sheets
 }
@@ -209,8 +222,11 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): NamedEntity[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
-  const cited = order.kind === 'special-pay' ? await orderById(db, parseIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
-  const {text, ...figures} = order.salaryRoundId ? buildIncreaseOrderContent(order, people, cited) : {text: null, increases: []}
+  const cited =
+    order.kind === 'special-pay' ? await orderById(db, parseIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
+  const {text, ...figures} = order.salaryRoundId
+    ? buildIncreaseOrderContent(order, people, cited)
+    : {text: null, increases: []}
   return {
     people,
     original,

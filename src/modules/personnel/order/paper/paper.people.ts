@@ -4,10 +4,16 @@ import {formatBaht, formatDay} from '#thai'
 import {civilServant, formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {LineTerms} from '../line-terms.ts'
-import {appointmentOrderActions, crossesProvince, grantsMandate, listDatedKindsWritten, isDepartureAction} from '../order.ts'
+import {
+  appointmentOrderActions,
+  crossesProvince,
+  grantsMandate,
+  isDepartureAction,
+  listDatedKindsWritten,
+} from '../order.ts'
 import {parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {orderBlankDots, joinOrderPhrases} from './paper.text.ts'
+import {joinOrderPhrases, orderBlankDots} from './paper.text.ts'
 
 /**
  * An official as printed in an order. `posting`, `salary` and `oldUnit` are those of the day before the order takes
@@ -39,7 +45,11 @@ const isNewcomer = ({line}: PrintedOrderPerson): boolean => line.action === 'ins
 function formerPlace(person: PrintedOrderPerson): string {
   const {line, posting, oldUnit} = person
   if (isNewcomer(person)) return prefixed('เดิมสังกัด', line.otherOffice)
-  return joinOrderPhrases(prefixed('ตำแหน่ง', formatPositionName(posting)), prefixed('ตำแหน่งเลขที่ ', posting.positionNumber), oldUnit)
+  return joinOrderPhrases(
+    prefixed('ตำแหน่ง', formatPositionName(posting)),
+    prefixed('ตำแหน่งเลขที่ ', posting.positionNumber),
+    oldUnit,
+  )
 }
 
 /** Formats the position that an entry assigns, taking from `current` any values that the entry leaves empty. */
@@ -59,8 +69,10 @@ function newPostText(line: OrderLineTable, current: Partial<PostingColumns>): st
 
 /** Returns the new position, office or unit, worded to follow the order's verb without a space. */
 function destination({line, posting, oldUnit, newUnit, terms}: PrintedOrderPerson): string {
-  if (appointmentOrderActions.includes(line.action)) return joinOrderPhrases(newPostText(line, posting), newUnit || oldUnit)
-  if (line.action === 'second') return joinOrderPhrases(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
+  if (appointmentOrderActions.includes(line.action))
+    return joinOrderPhrases(newPostText(line, posting), newUnit || oldUnit)
+  if (line.action === 'second')
+    return joinOrderPhrases(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
   return line.action === 'move-out' ? prefixed('ที่', line.otherOffice) : terms.office
 }
 

@@ -5,37 +5,43 @@ import {forbidden} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  documentCell,
-  type DocumentBlock,
-  numericCell,
-  headingBlock,
   createNameFreezer,
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
   linesToBlocks,
+  numericCell,
 } from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {parseGrantedAuthority, describeGrantedAuthority} from '../acting/acting.ts'
+import {describeGrantedAuthority, parseGrantedAuthority} from '../acting/acting.ts'
 import {listOrderRequestUnitIds} from '../concerned-units.store.ts'
-import {loadValuesBeforeOrder} from '../eve.store.ts'
 import {listFolderOrders} from '../folder.store.ts'
-import {orderShowsRestrictedPay, memoWithoutPay} from '../hidden-pay.ts'
+import {memoWithoutPay, orderShowsRestrictedPay} from '../hidden-pay.ts'
 import {buildSalaryFolderMemo} from '../increase/increase.proposal.ts'
-import {parseIncreaseFigures, isZeroIncreaseLine} from '../increase/increase.ts'
-import {listOrderLineWarnings, formatOrderLineWarning} from '../line/line.warnings.ts'
+import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
+import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
 import {listOrderLines, orderById} from '../order.store.ts'
-import {crossesProvince, orderPath, formatOrderNumber} from '../order.ts'
-import {recordOrderDecision, listOutdatedOrderReasons, resubmitOrder, reopenOrder} from '../proposal.actions.ts'
-import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {crossesProvince, formatOrderNumber, orderPath} from '../order.ts'
+import {listOutdatedOrderReasons, recordOrderDecision, reopenOrder, resubmitOrder} from '../proposal.actions.ts'
+import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import {loadOrderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderMemo, buildOrderMemoBody, buildPlainOrderRequest} from './paper.memo.ts'
-import {findFrozenOrderRequest, isOrderChangedBySigner, buildOrderSigningCopies, loadSubmittedOrderText, requireOrderAuthor} from './paper.page.ts'
+import {
+  buildOrderSigningCopies,
+  findFrozenOrderRequest,
+  isOrderChangedBySigner,
+  loadSubmittedOrderText,
+  requireOrderAuthor,
+} from './paper.page.ts'
 import {moveVerb} from './paper.people.ts'
-import {joinOrderPhrases, formatNewPosition} from './paper.text.ts'
+import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
 
 export const orderApproval: ApprovalKind = {
   label: 'order.one',
@@ -93,8 +99,10 @@ async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<
     .some((power) => power && (power.matters[0] || power.agencies[0] || power.limit !== null))
   const omitsLimits = isLimited && (await findFrozenOrderRequest(db, order))?.isLegacy
   return (
-    joinOrderPhrases(count > 0 ? t('order.warnings', {count}) : null, omitsLimits ? t('order.limitsNotPrinted') : null) ||
-    undefined
+    joinOrderPhrases(
+      count > 0 ? t('order.warnings', {count}) : null,
+      omitsLimits ? t('order.limitsNotPrinted') : null,
+    ) || undefined
   )
 }
 
@@ -107,7 +115,12 @@ const isEditable = (frozen: FrozenNames): boolean => frozen === undefined || 'or
  * Builds the text of the orders for an approver who signs on screen. It contains names, so it is frozen with the
  * request's names.
  */
-async function attachedText(db: Reader, folder: OrderTable[], frozen: FrozenNames, say: FreezeText): Promise<DocumentBlock[]> {
+async function attachedText(
+  db: Reader,
+  folder: OrderTable[],
+  frozen: FrozenNames,
+  say: FreezeText,
+): Promise<DocumentBlock[]> {
   if (!isEditable(frozen)) return []
   const texts: string[] = []
   for (const order of frozen ? [] : folder) {
@@ -142,13 +155,16 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
   // Reinstatements are frozen too, so that a request submitted as a first appointment can still be signed.
-  const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await findReinstatementIds(db, [order]))].join(' ')
+  const reinstatements = frozen
+    ? (frozen.reinstatements ?? '')
+    : [...(await findReinstatementIds(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
   const isMove = isEditable(frozen) && lines.some(({action}) => crossesProvince(action))
   const moveText = (some: OrderLineTable[]) =>
     `${[...new Set(some.map(moveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
   const kind = isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t)
-  const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
+  const notRaised =
+    (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
   function actionOf(line: OrderLineTable): string {
     if (notRaised && isZeroIncreaseLine(line)) return notRaised
     // Omit the action's label, because the amount already comes with the word for salary. Older requests printed the

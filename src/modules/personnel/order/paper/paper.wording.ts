@@ -2,7 +2,7 @@
 import {createAmountWithholder, shippedBody} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {salaryOrderWordingKey} from '../increase/increase.ts'
-import {type orderActions, formatOrderNumber} from '../order.ts'
+import {formatOrderNumber, type orderActions} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {buildOrderSentenceValues, type PrintedOrderPerson} from './paper.people.ts'
 import {joinOrderPhrases} from './paper.text.ts'
@@ -77,7 +77,10 @@ export type PrintedOrderContent = {
  * Chooses an order's operative sentence and wording variant. A salary amendment replaces only its own people's results,
  * while a correction replaces the whole earlier order.
  */
-function commandOf(order: OrderTable, {original, roundResult}: PrintedOrderContent): {variant: string; command: string} {
+function commandOf(
+  order: OrderTable,
+  {original, roundResult}: PrintedOrderContent,
+): {variant: string; command: string} {
   const {kind} = order
   if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
   if (roundResult === null) {
@@ -108,7 +111,10 @@ export function orderBody(order: OrderTable, content: PrintedOrderContent, froze
   const {issuer, cites, resolutionCited, preamble} = order
   const {people, original, roundResult, privateAmounts} = content
   const {variant, command} = commandOf(order, content)
-  const power = joinOrderPhrases(formatCitedAuthority(order), resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`)
+  const power = joinOrderPhrases(
+    formatCitedAuthority(order),
+    resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`,
+  )
   const {probation, ...ofPeople} = buildOrderSentenceValues(people)
   const used = (facts: Record<string, string>) =>
     Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))

@@ -1,13 +1,13 @@
 // Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
-import {loadContractEntries, insertEntryVersions, supersedeEntry} from '../../entry/entry.store.ts'
+import {insertEntryVersions, loadContractEntries, supersedeEntry} from '../../entry/entry.store.ts'
 import {buildNewEntryRow} from '../../entry/entry-batch.actions.ts'
 import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {formatOrderNumber} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {validateContractRenewal, parseRenewalDetails} from './renewal.ts'
+import {parseRenewalDetails, validateContractRenewal} from './renewal.ts'
 
 const kind = 'contract'
 const isRenewal = ({action}: OrderLineTable): boolean => action === 'renew'

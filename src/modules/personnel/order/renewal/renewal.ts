@@ -9,7 +9,7 @@ import type {PersonnelEntry} from '../../entry/entry.ts'
 import {maxEntryYearsAhead} from '../../entry/entry-input.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {renewalFields} from '../line/line.fields.ts'
-import {type NewOrderLine, blankOrderLine} from '../line/line.ts'
+import {blankOrderLine, type NewOrderLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** The kind of staff that has contracts. */
@@ -21,7 +21,11 @@ type Renewal = {contractNumber: string | null}
 type RenewalLine = Input<typeof renewalFields>
 
 /** Converts the input of the renewal form to an ordinary order entry, with the contract number in `details`. */
-export const buildRenewalOrderLine = ({officialId, untilOn, contractNumber}: RenewalLine): NewOrderLine & {details: Renewal} => ({
+export const buildRenewalOrderLine = ({
+  officialId,
+  untilOn,
+  contractNumber,
+}: RenewalLine): NewOrderLine & {details: Renewal} => ({
   ...blankOrderLine(officialId),
   untilOn,
   details: {contractNumber},

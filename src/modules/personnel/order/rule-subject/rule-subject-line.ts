@@ -80,4 +80,10 @@ export const buildResignationFacts = ({
   heldDays,
   politicalOrElection,
 }: RuleSubjectLine): Facts =>
-  omitUnknownFacts({personnelType, effectiveOn, submittedOn, heldDays, politicalOrElection: toBoolean(politicalOrElection)})
+  omitUnknownFacts({
+    personnelType,
+    effectiveOn,
+    submittedOn,
+    heldDays,
+    politicalOrElection: toBoolean(politicalOrElection),
+  })

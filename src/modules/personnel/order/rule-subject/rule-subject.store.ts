@@ -1,11 +1,20 @@
 // Loads lines of orders for the rules of law, with a fixed number of queries per batch.
 
-import {type Ability, type RecordBatch, inBatches, type Reader, type RecordedEvent, readBatch, readInBatches, visible} from '#core'
+import {
+  type Ability,
+  inBatches,
+  type Reader,
+  type RecordBatch,
+  type RecordedEvent,
+  readBatch,
+  readInBatches,
+  visible,
+} from '#core'
 import {readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
-import {appointmentOrderActions, activeOrderStates, type OrderAction, resignationOrderActions} from '../order.ts'
+import {activeOrderStates, appointmentOrderActions, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
 

@@ -5,8 +5,14 @@ import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../offi
 import {appointmentOrderActions, type OrderAction, orderAuthorities, resignationOrderActions} from '../order.ts'
 import {formatOrderKind} from '../reinstatement.ts'
 import {findOrderLineResolutionForm} from './rule-subject.forms.ts'
-import {type OrderLineForRules, selectRuleCheckedLineIds, loadOrderLinesForRuleCheck, orderLinesToRecheck, listUndoneOrderLines} from './rule-subject.store.ts'
-import {buildAppointmentFacts, type RuleSubjectLine, buildResignationFacts} from './rule-subject-line.ts'
+import {
+  listUndoneOrderLines,
+  loadOrderLinesForRuleCheck,
+  type OrderLineForRules,
+  orderLinesToRecheck,
+  selectRuleCheckedLineIds,
+} from './rule-subject.store.ts'
+import {buildAppointmentFacts, buildResignationFacts, type RuleSubjectLine} from './rule-subject-line.ts'
 
 /** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
@@ -86,7 +92,8 @@ const lineRuleSubject = (
   },
   turningDays: (db, after) => listUndoneOrderLines(db, actions, after),
   mend: findOrderLineResolutionForm,
-  within: (db, {subject: page, id}) => (page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null),
+  within: (db, {subject: page, id}) =>
+    page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null,
   touchedBy: {hears: ['Order', 'Official'], ids: orderLinesToRecheck(actions)},
 })
 

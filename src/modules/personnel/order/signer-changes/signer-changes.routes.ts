@@ -6,7 +6,12 @@ import {orderPath} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
 import {orderDocumentTemplate} from '../paper/paper.page.ts'
 import {beginSignerChanges, completeSignerChanges} from './signer-changes.actions.ts'
-import {signerChangesCompletionPath, findApprovalAwaitingCorrection, signerChangesObstacle, signerChangesPath} from './signer-changes.ts'
+import {
+  findApprovalAwaitingCorrection,
+  signerChangesCompletionPath,
+  signerChangesObstacle,
+  signerChangesPath,
+} from './signer-changes.ts'
 
 export function signerChangesRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)

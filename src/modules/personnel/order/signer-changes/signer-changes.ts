@@ -1,7 +1,7 @@
 // The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {listRecordDecisions} from '#services/approvals'
-import {readSignatureLines, findSignerChanges} from '#services/documents'
+import {findSignerChanges, readSignatureLines} from '#services/documents'
 import {salaryRounds} from '../increase/increase.ts'
 import {approvingStep} from '../order.store.ts'
 import {orderPath} from '../order.ts'
@@ -48,7 +48,8 @@ export async function signerChangesOffer(db: Reader, order: OrderTable, t: Trans
 
 /** The notice on an issued order of a salary round that the signer changed. The notice leads to the amendment forms. */
 export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
-  if (order.salaryRoundId === null || !(await findSignerChanges(deps.db, orderDocumentTemplate.name, order.id))) return null
+  if (order.salaryRoundId === null || !(await findSignerChanges(deps.db, orderDocumentTemplate.name, order.id)))
+    return null
   const items = await (await salaryRounds(deps)).amendmentLinks(deps.db, ability, order.id)
   if (items.length === 0) return null
   return {

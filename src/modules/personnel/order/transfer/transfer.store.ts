@@ -19,7 +19,11 @@ const belongingsOf = (db: Reader, lines: Lines) =>
   )
 
 /** Calculates the change of department that each unapplied entry would cause, by entry id. */
-export async function planDepartmentTransfers(db: Reader, order: OrderTable, all: Lines): Promise<Map<string, DepartmentTransfer>> {
+export async function planDepartmentTransfers(
+  db: Reader,
+  order: OrderTable,
+  all: Lines,
+): Promise<Map<string, DepartmentTransfer>> {
   const found = new Map<string, DepartmentTransfer>()
   const people = await officialsByIds(
     db,
@@ -28,7 +32,9 @@ export async function planDepartmentTransfers(db: Reader, order: OrderTable, all
   if (people.size === 0) return found
   const lines = await linkLinesToPositions(db, appointing(all), people)
   const entries = await belongingsOf(db, lines)
-  const undone = new Set((order.correctsOrderId ? await listOrderLines(db, order.correctsOrderId) : []).map(({id}) => id))
+  const undone = new Set(
+    (order.correctsOrderId ? await listOrderLines(db, order.correctsOrderId) : []).map(({id}) => id),
+  )
   const posts = await postsById(
     db,
     lines.flatMap((line) => [line.toPositionId ?? '', people.get(line.officialId)?.positionId ?? '']),
@@ -97,7 +103,11 @@ async function officesOf(db: Reader, lines: Lines) {
 }
 
 /** Lists the details that HR must still enter before each transfer can proceed, by entry id. */
-export async function listMissingTransferDetails(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Message[]>> {
+export async function listMissingTransferDetails(
+  db: Reader,
+  order: OrderTable,
+  lines: Lines,
+): Promise<Map<string, Message[]>> {
   const transfers = await planDepartmentTransfers(
     db,
     order,
@@ -115,8 +125,17 @@ export async function listAffiliationsWrittenByLines(db: Reader, lines: Lines) {
 }
 
 /** Loads the new affiliation that each order entry has recorded or will record, by entry id. */
-export async function loadAffiliationsAfterOrder(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, DepartmentAffiliation>> {
+export async function loadAffiliationsAfterOrder(
+  db: Reader,
+  order: OrderTable,
+  lines: Lines,
+): Promise<Map<string, DepartmentAffiliation>> {
   return order.appliedAt === null
     ? new Map([...(await planDepartmentTransfers(db, order, lines))].map(([id, {to}]) => [id, to]))
-    : new Map((await listAffiliationsWrittenByLines(db, lines)).map(({entryId, details}) => [entryId, resolveAffiliation(details)]))
+    : new Map(
+        (await listAffiliationsWrittenByLines(db, lines)).map(({entryId, details}) => [
+          entryId,
+          resolveAffiliation(details),
+        ]),
+      )
 }

@@ -10,13 +10,20 @@ const transferFields = ['department', 'registerKeeper', 'payer'] as const
  * The ministry, department, administration, register keeper and paying office of an official or a position. Null means
  * unknown.
  */
-export type DepartmentAffiliation = Record<(typeof transferFields)[number] | 'ministry' | 'administration', string | null>
+export type DepartmentAffiliation = Record<
+  (typeof transferFields)[number] | 'ministry' | 'administration',
+  string | null
+>
 
 /**
  * The outcome of a transfer. `open` lists the fields that were known for the old department but are still unknown for
  * the new one.
  */
-export type DepartmentTransfer = {to: DepartmentAffiliation; leavesPost: boolean; open: (typeof transferFields)[number][]}
+export type DepartmentTransfer = {
+  to: DepartmentAffiliation
+  leavesPost: boolean
+  open: (typeof transferFields)[number][]
+}
 
 export type TransferContext = {
   was: DepartmentAffiliation
@@ -52,7 +59,10 @@ export function resolveDepartmentTransfer(line: OrderLineTable, move: TransferCo
  * Whether an entry may change the official's department. Entries other than transfers imply this only by naming a
  * position or a unit of another ministry.
  */
-const mayChangeDepartment = ({action, toPositionId, toDepartment}: OrderLineTable, {was, ministries: {from, to}}: TransferContext): boolean =>
+const mayChangeDepartment = (
+  {action, toPositionId, toDepartment}: OrderLineTable,
+  {was, ministries: {from, to}}: TransferContext,
+): boolean =>
   action === 'transfer' ||
   (action === 'move-in' && toDepartment !== null) ||
   (was.department !== null && (toPositionId !== null || (to !== from && to !== was.ministry)))

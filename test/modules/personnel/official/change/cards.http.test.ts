@@ -2,7 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
-import {prefilledValues, postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {
+  type Fields,
+  insertOfficialFromForm,
+  postOfficialCorrection,
+  prefilledValues,
+} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 

@@ -2,16 +2,16 @@ import test, {type ExecutionContext} from 'ava'
 import {loadRecordEvents} from '#core'
 import {fixedDateClock, newId} from '#lib'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
 import {
-  postOfficialCorrection,
   correctionForm,
   type Fields,
-  newOfficialInput,
   insertOfficialFromForm,
+  newOfficialInput,
+  postOfficialCorrection,
 } from '../../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -124,7 +124,9 @@ test('a duplicate national ID gets the same error whether or not its holder is i
   const at = await hrOffice(t)
   await insertOfficialFromForm(at.deps, 2, at.otherUnit)
   const told = async (number: number) =>
-    errorsOf(await at.client.postJson('/personnel/officials', filledForm(9, at.unitId, {nationalId: fakeNationalId(number)})))
+    errorsOf(
+      await at.client.postJson('/personnel/officials', filledForm(9, at.unitId, {nationalId: fakeNationalId(number)})),
+    )
   t.deepEqual(await told(1), await told(2))
   t.deepEqual(Object.keys(await told(2)), ['nationalId'])
   const {json} = await at.client.postJson(`${at.address}/correction`, {
@@ -207,8 +209,16 @@ test('a correction replaces the wrong value, which is kept and marked as superse
 
 test('a future-dated change stays pending until its date, and can be withdrawn', async (t) => {
   const at = await hrOffice(t)
-  await postOfficialCorrection(at.client, at.official.id, {salary: '27,000', salaryManner: 'change', salarySince: '1/4/2570'})
-  await postOfficialCorrection(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
+  await postOfficialCorrection(at.client, at.official.id, {
+    salary: '27,000',
+    salaryManner: 'change',
+    salarySince: '1/4/2570',
+  })
+  await postOfficialCorrection(at.client, at.official.id, {
+    status: 'ช่วยราชการ',
+    statusManner: 'change',
+    statusSince: '1/5/2570',
+  })
   t.like(await at.row(), {salary: 2_547_000, status: 'ปฏิบัติราชการ'})
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ยังไม่มีผล'))
@@ -340,7 +350,11 @@ test('an official cannot be added or moved to a unit outside the user’s scope'
 test('when two users edit the same file, the second sees both versions and keeps their input', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
-  await postOfficialCorrection(at.client, at.official.id, {surname: 'ใจงาม', salary: '26,000', salaryManner: 'correction'})
+  await postOfficialCorrection(at.client, at.official.id, {
+    surname: 'ใจงาม',
+    salary: '26,000',
+    salaryManner: 'correction',
+  })
   const typed = {...shown, surname: 'ใจเย็น', phone: '081-000-0000', reason: 'แก้นามสกุล'}
   const answer = await at.client.post(`${at.address}/correction`, typed)
   t.is(answer.status, 409)
@@ -433,7 +447,11 @@ test('the personnel file and its forms render in English, including pending chan
     positionNumber: '1',
     postingManner: 'correction',
   })
-  await postOfficialCorrection(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
+  await postOfficialCorrection(at.client, at.official.id, {
+    status: 'ช่วยราชการ',
+    statusManner: 'change',
+    statusSince: '1/5/2570',
+  })
   await insertOfficialFromForm(at.deps, 2, at.unitId, {positionNumber: '1'})
   const english = async (answer: ReturnType<typeof at.client.get>, word: string) => {
     const {text} = await answer

@@ -84,7 +84,10 @@ test('an upload that is not a valid scan is rejected with an error at its field'
   t.is(wrong.status, 422)
   t.deepEqual(await htmlProblems(wrong.text), [])
   t.true(wrong.text.includes('href="#f-document"'))
-  t.is((await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: sampleFileBytes.pdf})).status, 422)
+  t.is(
+    (await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: sampleFileBytes.pdf})).status,
+    422,
+  )
   t.is((await officer.post(`${path}/documents`)).status, 422)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
 })

@@ -2,7 +2,7 @@ import test from 'ava'
 import {resolveOfficialSex} from '#modules/personnel/official/sex.ts'
 import {readWholeFile} from '#services/files'
 import {quick} from '../../../../support/marks.ts'
-import {postOfficialCorrection, correctionForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
+import {correctionForm, newOfficialInput, postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
 import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 

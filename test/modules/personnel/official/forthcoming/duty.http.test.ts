@@ -57,7 +57,10 @@ test('an auditor who moves to another agency loses access to audits from the dat
   t.is((await postOfficialCorrection(hr.client, officialId, moved(id(treasury), '20/1/2570'))).status, 303)
   t.deepEqual(await rolesOf(), ['auditor'], 'not before that day')
   const later = {...deps, clock: fixedDateClock('2027-01-20')}
-  await applyDueChangesNightly(later, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
+  await applyDueChangesNightly(later, {
+    caller: await consoleCaller(deps),
+    signal: new AbortController().signal,
+  } as JobRun)
   t.deepEqual(await rolesOf('2027-01-20'), [])
   t.is((await own.client.get('/audit/engagements')).status, 404)
   t.is((await own.client.get('/')).status, 200, 'he still signs in for his own file')
@@ -67,7 +70,10 @@ test('the nightly job ends the roles of an official who left service before role
   const {deps, officialId, rolesOf} = await holder(t, 'agency-hr-clerk')
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', officialId).execute()
   t.deepEqual(await rolesOf(), ['agency-hr-clerk'])
-  await applyDueChangesNightly(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
+  await applyDueChangesNightly(deps, {
+    caller: await consoleCaller(deps),
+    signal: new AbortController().signal,
+  } as JobRun)
   t.deepEqual(await rolesOf(), [])
 })
 
@@ -115,8 +121,15 @@ test('a departure recorded late ends the role as of the departure date, and foll
   const grants = deps.db.selectFrom('roleGrant').select('id').where('accountId', '=', own.accountId)
   const path = `/accounts/grants/${(await grants.executeTakeFirstOrThrow()).id}`
   const lastDay = async () => (await admin.client.getJson(path)).json().lastDay
-  t.is((await postOfficialCorrection(hr.client, officialId, {...left('พ้นจากราชการ'), statusSince: '1/10/2569'})).status, 303)
+  t.is(
+    (await postOfficialCorrection(hr.client, officialId, {...left('พ้นจากราชการ'), statusSince: '1/10/2569'})).status,
+    303,
+  )
   t.is(await lastDay(), '2026-09-30')
-  t.is((await postOfficialCorrection(hr.client, officialId, {statusManner: 'correction', statusSince: '1/11/2569'})).status, 303)
+  t.is(
+    (await postOfficialCorrection(hr.client, officialId, {statusManner: 'correction', statusSince: '1/11/2569'}))
+      .status,
+    303,
+  )
   t.is(await lastDay(), '2026-10-31')
 })

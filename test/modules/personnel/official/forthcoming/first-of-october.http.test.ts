@@ -3,13 +3,18 @@ import {type Role, transact} from '#core'
 import {fixedDateClock, newId} from '#lib'
 import {importOfficials} from '#modules/personnel/import/import-officials.ts'
 import {findAccountActor} from '#services/accounts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {createMandateByOrder} from '#services/mandates'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {prefilledValues, postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {
+  type Fields,
+  insertOfficialFromForm,
+  postOfficialCorrection,
+  prefilledValues,
+} from '../../../../support/personnel/official-form.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
 
 const october = '2027-10-01'
@@ -139,7 +144,11 @@ test('bringing forward an oversight officer’s retirement requires an order num
 test('an import cannot bring forward an oversight officer’s retirement', async (t) => {
   const {deps, province: unitId} = await hrDesk(t)
   const send = async (birthDate: string) =>
-    importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook([7, 8].map((at) => personnelWorkbookRow(at, {birthDate}))))
+    importOfficials(
+      deps,
+      await consoleCaller(deps),
+      await buildPersonnelWorkbook([7, 8].map((at) => personnelWorkbookRow(at, {birthDate}))),
+    )
   const unchanged = () => deps.db.selectFrom('official').select('id').where('birthDate', '=', '1977-03-05').execute()
   await send('5/3/2520')
   const {id} = (await unchanged())[1]!

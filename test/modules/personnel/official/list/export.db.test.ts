@@ -4,7 +4,11 @@ import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person as account} from '../../../../support/people.ts'
-import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
+import {
+  buildPersonnelWorkbook,
+  personnelWorkbookRow,
+  treasuryOfficeName,
+} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 test('importing an export of the register changes nothing', async (t) => {
@@ -13,7 +17,12 @@ test('importing an export of the register changes nothing', async (t) => {
   const caller = await consoleCaller(deps)
   const people = [
     personnelWorkbookRow(1, {group: null, salary: 25_470.5}),
-    personnelWorkbookRow(2, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, positionNumber: null}),
+    personnelWorkbookRow(2, {
+      personnelType: 'พนักงานราชการ',
+      positionType: null,
+      positionLevel: null,
+      positionNumber: null,
+    }),
     personnelWorkbookRow(3, {positionType: 'อำนวยการ', positionLevel: 'สูง', status: 'ลาศึกษาต่อ', phone: null}),
   ]
   t.is((await importOfficials(deps, caller, await buildPersonnelWorkbook(people))).created, 3)
@@ -28,7 +37,11 @@ test('an export of an earlier day shows what was true then', async (t) => {
   await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const moved = {positionLevel: 'ชำนาญการพิเศษ', positionSince: '1 ต.ค. 2569', salary: 30_000}
-  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {enteredOn: '1/6/2569'})]))
+  await importOfficials(
+    deps,
+    caller,
+    await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {enteredOn: '1/6/2569'})]),
+  )
   await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1, moved)]))
   const cells = async (asOf: string) => {
     const {rows} = await parseSheet((await exportOfficials(deps, caller, {asOf})).bytes)
@@ -46,7 +59,11 @@ test('an export contains only officials whose records the caller maintains, and 
   const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const elsewhere = personnelWorkbookRow(2, {unit: 'สำนักงานพาณิชย์จังหวัดมุกดาหาร'})
-  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1, {education: '=HYPERLINK("x")'}), elsewhere]))
+  await importOfficials(
+    deps,
+    caller,
+    await buildPersonnelWorkbook([personnelWorkbookRow(1, {education: '=HYPERLINK("x")'}), elsewhere]),
+  )
   const clerk = await account(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
   const {count, bytes} = await exportOfficials(deps, clerk.caller, {asOf: testDay})
   t.is(count, 1)

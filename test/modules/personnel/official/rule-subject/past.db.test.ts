@@ -12,7 +12,7 @@ import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts
 import {testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 

@@ -15,7 +15,8 @@ async function register(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const people = []
-  for (let number = 1; number <= count; number += 1) people.push(await insertOfficialFromForm(deps, number, id(treasuryOfficeName)))
+  for (let number = 1; number <= count; number += 1)
+    people.push(await insertOfficialFromForm(deps, number, id(treasuryOfficeName)))
   return {deps, people, unitId: id(treasuryOfficeName)}
 }
 
@@ -96,7 +97,9 @@ test('every fact that a rule can find missing links to its field in the correcti
   const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
   const context = {deps, caller, unitId, ruleId: 'office/own-rule', occurrence: '', isPast: false}
-  for (const fact of Object.keys(officialSubjectDefinition.facts).filter((name) => !officialSubjectDefinition.facts[name]?.ofOccurrence)) {
+  for (const fact of Object.keys(officialSubjectDefinition.facts).filter(
+    (name) => !officialSubjectDefinition.facts[name]?.ofOccurrence,
+  )) {
     const link = await officialRuleSubject.mend(people[0]?.id ?? '', fact, context)
     const [path = '', place = ''] = (typeof link === 'string' ? link : link && 'href' in link ? link.href : '').split(
       '#',

@@ -12,8 +12,8 @@ import {testDay, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
-import {watchQueryPlans} from '../../../../support/plans.ts'
 import {countQueries} from '../../../../support/queries.ts'
+import {watchQueryPlans} from '../../../../support/query-plans.ts'
 import {isMysqlPass} from '../../../../support/servers/mariadb.ts'
 
 const names = ['สมชาย', 'สมศักดิ์', 'ไชยา', 'เกษม', 'กมล', 'นงนุช']

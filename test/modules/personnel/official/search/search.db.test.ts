@@ -6,7 +6,7 @@ import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
-import {calculateOfficialBucket, bucketNamePrefix} from '#modules/personnel/official/search/bucket.ts'
+import {bucketNamePrefix, calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
 import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {searchText, sortKey} from '#thai'
@@ -15,7 +15,7 @@ import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
 import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
-import {watchQueryPlans} from '../../../../support/plans.ts'
+import {watchQueryPlans} from '../../../../support/query-plans.ts'
 
 const syllables = [
   'สม',
@@ -70,7 +70,12 @@ async function register(t: ExecutionContext, count: number) {
   const rows = fc
     .sample(person, {numRuns: count, seed: 257})
     .map((each, at) =>
-      buildNewOfficialRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: fakeNationalId(at + 1)}, deps.clock.now()),
+      buildNewOfficialRow(
+        deps.keys,
+        newId(),
+        {...readFrom(each, units[at % 4] ?? ''), nationalId: fakeNationalId(at + 1)},
+        deps.clock.now(),
+      ),
     )
   await write(deps, (tx) => insertOfficials(tx.db, rows, tx), rows[0]?.id)
   return {deps, units, rows}

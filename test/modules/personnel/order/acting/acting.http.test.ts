@@ -1,12 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
-import {mandatesInForce} from '#services/accounts/mandate.store.ts'
+import {mandatesInForce} from '#services/accounts/mandate/mandate.store.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {loadLastSignatureLines, approvalOffice, postPaperSignature, signRequestOnScreen} from '../../../../support/services/paper-office.ts'
+import {
+  approvalOffice,
+  loadLastSignatureLines,
+  postPaperSignature,
+  signRequestOnScreen,
+} from '../../../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
@@ -195,7 +200,13 @@ test('a delegate without an account can sign on paper only within the period and
   const beyond = await office.proposed({unit: office.id(treasury), amount: 100_001})
   await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   const on = async (paper: string, signedOn: string) =>
-    (await postPaperSignature(office, office.clerk, paper, {signer: {accountId: other.id}, outcome: 'approve', signedOn})).status
+    (
+      await postPaperSignature(office, office.clerk, paper, {
+        signer: {accountId: other.id},
+        outcome: 'approve',
+        signedOn,
+      })
+    ).status
   t.regex((await office.clerk.client.get(`${within}/paper`)).text, new RegExp(other.id))
   t.deepEqual(
     [await on(beyond, '12/1/2570'), await on(within, '11/1/2570'), await on(within, '14/1/2570')],

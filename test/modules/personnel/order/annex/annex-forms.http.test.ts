@@ -5,13 +5,18 @@ import {annexForm} from '#modules/personnel/order/annex/annex.actions.ts'
 import {annexColumns} from '#modules/personnel/order/annex/annex.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
-import {readCleanTable, formFile, tableLayouts, writeThirdPartyWorkbook} from '../../../../support/formats/table-forms.ts'
 import {
-  listImportQuestions,
-  workbookWithLayouts,
+  formFile,
+  readCleanTable,
+  tableLayouts,
+  writeThirdPartyWorkbook,
+} from '../../../../support/formats/table-forms.ts'
+import {
   assertSameAcrossLayouts,
-  replaceTableTexts,
   importingOffice,
+  listImportQuestions,
+  replaceTableTexts,
+  workbookWithLayouts,
 } from '../../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
@@ -44,13 +49,18 @@ test('the official annex layout gives the same order lines as the plain layout, 
   t.like(await page(plain.at), {wrong: false, total: 5, apply: null})
 })
 
-once('a rejected row of the official annex layout can be downloaded, corrected and uploaded again with the same result', async (t) => {
-  const {send, download} = await desk(t)
-  const file = formFile('87-annex-official-form.xlsx')
-  const sent = await send(writeThirdPartyWorkbook(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))))
-  const corrected = replaceTableTexts(await download(sent.refusedFile), {'#REF!': '9101'})
-  t.deepEqual(linesOn(await send(workbookWithLayouts(corrected))), linesOn(await send(file)).slice(0, 1))
-})
+once(
+  'a rejected row of the official annex layout can be downloaded, corrected and uploaded again with the same result',
+  async (t) => {
+    const {send, download} = await desk(t)
+    const file = formFile('87-annex-official-form.xlsx')
+    const sent = await send(
+      writeThirdPartyWorkbook(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))),
+    )
+    const corrected = replaceTableTexts(await download(sent.refusedFile), {'#REF!': '9101'})
+    t.deepEqual(linesOn(await send(workbookWithLayouts(corrected))), linesOn(await send(file)).slice(0, 1))
+  },
+)
 
 once('a cell that combines office, position and level is parsed in any order', async (t) => {
   const {send} = await desk(t)
@@ -59,64 +69,85 @@ once('a cell that combines office, position and level is parsed in any order', a
     'สนง.คลัง จ.มุกดาหาร / นักวิชาการคลัง ชก.',
     'สำนักงานคลัง\nจังหวัดมุกดาหาร\nนักวิชาการ\nคลังชำนาญการ',
   ]) {
-    const {items} = await send(workbookWithLayouts({headings: ['ชื่อ', 'สกุล', 'ตำแหน่ง/สังกัดใหม่'], rows: [['สมชาย', 'ใจงาม', cell]]}))
+    const {items} = await send(
+      workbookWithLayouts({headings: ['ชื่อ', 'สกุล', 'ตำแหน่ง/สังกัดใหม่'], rows: [['สมชาย', 'ใจงาม', cell]]}),
+    )
     t.regex(items[0].says, new RegExp(`^นักวิชาการคลัง ?ชำนาญการ · ${treasury}$`), cell)
   }
 })
 
-once('a cell saying “unchanged” is not read as a title or number, and an office continued in the next row is not lost', async (t) => {
-  const {send, answered} = await desk(t)
-  const headings = ['ชื่อ-สกุล', 'หน่วยงานใหม่', 'ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่']
-  t.is((await send(workbookWithLayouts({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says, treasury)
-  const sent = await send(
-    workbookWithLayouts({
-      headings: ['ชื่อ-สกุล', 'ตำแหน่ง/สังกัดใหม่'],
-      rows: [
-        [name, 'นิติกร'],
-        [null, treasury],
-      ],
-    }),
-  )
-  t.is(sent.apply, null)
-  t.is((await answered(sent, 'joined')).items[0].says, `นิติกร · ${treasury}`)
-})
+once(
+  'a cell saying “unchanged” is not read as a title or number, and an office continued in the next row is not lost',
+  async (t) => {
+    const {send, answered} = await desk(t)
+    const headings = ['ชื่อ-สกุล', 'หน่วยงานใหม่', 'ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่']
+    t.is(
+      (await send(workbookWithLayouts({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says,
+      treasury,
+    )
+    const sent = await send(
+      workbookWithLayouts({
+        headings: ['ชื่อ-สกุล', 'ตำแหน่ง/สังกัดใหม่'],
+        rows: [
+          [name, 'นิติกร'],
+          [null, treasury],
+        ],
+      }),
+    )
+    t.is(sent.apply, null)
+    t.is((await answered(sent, 'joined')).items[0].says, `นิติกร · ${treasury}`)
+  },
+)
 
-once('a column that may hold old values raises a question on every upload, unless the column of new values is also present', async (t) => {
-  const {send, answered} = await desk(t, 'promote')
-  const file = (...headings: string[]) =>
-    workbookWithLayouts({headings: ['ชื่อ-สกุล', ...headings], rows: [[name, 'ชพ.', 40_000, 41_000].slice(0, headings.length + 1)]})
-  for (const heading of ['ระดับ', 'ระดับปัจจุบัน', 'ระดับเดิม']) t.regex((await send(file(heading))).at, /^\/tables/, heading)
-  t.notRegex((await send(file('ระดับใหม่', 'เงินเดือนเดิม'))).items[0].says, /40,000/)
-  for (const _ of ['first', 'next']) {
-    const vague = await send(file('ระดับใหม่', 'เงินเดือน'))
-    t.notRegex(vague.items[0].says, /40,000/)
-    t.regex((await answered(vague, 'toSalary')).items[0].says, /40,000/)
-  }
-  const both = await send(file('ระดับใหม่', 'เงินเดือน', 'เงินเดือนใหม่'))
-  t.regex(both.items[0].says, /41,000/)
-  t.deepEqual(listImportQuestions(both), [])
-})
+once(
+  'a column that may hold old values raises a question on every upload, unless the column of new values is also present',
+  async (t) => {
+    const {send, answered} = await desk(t, 'promote')
+    const file = (...headings: string[]) =>
+      workbookWithLayouts({
+        headings: ['ชื่อ-สกุล', ...headings],
+        rows: [[name, 'ชพ.', 40_000, 41_000].slice(0, headings.length + 1)],
+      })
+    for (const heading of ['ระดับ', 'ระดับปัจจุบัน', 'ระดับเดิม'])
+      t.regex((await send(file(heading))).at, /^\/tables/, heading)
+    t.notRegex((await send(file('ระดับใหม่', 'เงินเดือนเดิม'))).items[0].says, /40,000/)
+    for (const _ of ['first', 'next']) {
+      const vague = await send(file('ระดับใหม่', 'เงินเดือน'))
+      t.notRegex(vague.items[0].says, /40,000/)
+      t.regex((await answered(vague, 'toSalary')).items[0].says, /40,000/)
+    }
+    const both = await send(file('ระดับใหม่', 'เงินเดือน', 'เงินเดือนใหม่'))
+    t.regex(both.items[0].says, /41,000/)
+    t.deepEqual(listImportQuestions(both), [])
+  },
+)
 
 for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
-  once(`the example annex for "${kind}" gives the same order lines in every layout and combination of layouts`, async (t) => {
-    const {send, download, order, units} = await desk(t, kind)
-    const clean = replaceTableTexts(await download(`${order}/annexes/example.xlsx`), {
-      '9-0000-00000-01-2': '9000000701371',
-      'นางสาวตัวอย่าง หนึ่งเดียว': 'นางสาวสุดารัตน์ แก้วมณี',
-      'นายตัวอย่าง สองท่าน': name,
-      ชื่อหน่วยงานใหม่: treasury,
-    })
-    const expected = await send(workbookWithLayouts(clean))
-    t.like(expected, {wrong: false, total: 2})
-    for (const layout of kind === 'relocate' ? tableLayouts : [])
-      t.deepEqual(linesOn(await send(workbookWithLayouts(clean, layout))), linesOn(expected), layout)
-    assertSameAcrossLayouts(t, clean, annexForm(annexColumns(kind)!, units))
-  })
+  once(
+    `the example annex for "${kind}" gives the same order lines in every layout and combination of layouts`,
+    async (t) => {
+      const {send, download, order, units} = await desk(t, kind)
+      const clean = replaceTableTexts(await download(`${order}/annexes/example.xlsx`), {
+        '9-0000-00000-01-2': '9000000701371',
+        'นางสาวตัวอย่าง หนึ่งเดียว': 'นางสาวสุดารัตน์ แก้วมณี',
+        'นายตัวอย่าง สองท่าน': name,
+        ชื่อหน่วยงานใหม่: treasury,
+      })
+      const expected = await send(workbookWithLayouts(clean))
+      t.like(expected, {wrong: false, total: 2})
+      for (const layout of kind === 'relocate' ? tableLayouts : [])
+        t.deepEqual(linesOn(await send(workbookWithLayouts(clean, layout))), linesOn(expected), layout)
+      assertSameAcrossLayouts(t, clean, annexForm(annexColumns(kind)!, units))
+    },
+  )
 
 test('answers about an unknown heading and office are remembered, and a stale tab cannot apply the annex', async (t) => {
   const {client, order, send, answer, answered, id} = await desk(t)
   const file = workbookWithLayouts(
-    replaceTableTexts(await readCleanTable(formFile('85-annex-control.xlsx')), {ชื่อและนามสกุล: 'ผู้ย้าย', [treasury]: 'ตึกสอง'}),
+    replaceTableTexts(await readCleanTable(formFile('85-annex-control.xlsx')), {
+      ชื่อและนามสกุล: 'ผู้ย้าย',
+      [treasury]: 'ตึกสอง',
+    }),
   )
   const first = await send(file)
   t.deepEqual(listImportQuestions(first), ['ผู้ย้าย'])

@@ -79,7 +79,10 @@ test('a backdated order applies from its effective date, and the file keeps the 
 
 test('a future order is applied on its effective date, and only once however often the nightly job runs', async (t) => {
   const {deps, official, order, night} = await house(t)
-  const id = await order(orderHeadingInput({effectiveOn: '2027-02-01'}), orderLineInput(official.id, {toSalary: 3_000_000}))
+  const id = await order(
+    orderHeadingInput({effectiveOn: '2027-02-01'}),
+    orderLineInput(official.id, {toSalary: 3_000_000}),
+  )
   await night()
   t.is((await rowOf(deps, official.id)).salary, 2_547_000)
   await night('2027-02-01')
@@ -92,7 +95,11 @@ test('a future order is applied on its effective date, and only once however oft
 test('an order that fails while being applied is rolled back, and later applied in full exactly once', async (t) => {
   const {deps, unitId, official, order, night} = await house(t)
   const second = await insertOfficialFromForm(deps, 2, unitId)
-  const id = await order(orderHeadingInput(), orderLineInput(official.id, {toSalary: 3_000_000}), orderLineInput(second.id, {toSalary: 3_100_000}))
+  const id = await order(
+    orderHeadingInput(),
+    orderLineInput(official.id, {toSalary: 3_000_000}),
+    orderLineInput(second.id, {toSalary: 3_100_000}),
+  )
   const dying = {
     ...deps,
     listeners: [
@@ -115,7 +122,10 @@ test('an order that fails while being applied is rolled back, and later applied 
 
 test('a secondment ends automatically, and the official keeps their position number during it', async (t) => {
   const {deps, official, other, order, night} = await house(t)
-  await order(orderHeadingInput({kind: 'second'}), orderLineInput(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
+  await order(
+    orderHeadingInput({kind: 'second'}),
+    orderLineInput(official.id, {toUnitId: other, untilOn: '2027-03-31'}),
+  )
   await night()
   t.like(await rowOf(deps, official.id), {unitId: other, status: 'ช่วยราชการ', positionNumber: official.positionNumber})
   await night('2027-03-31')
@@ -126,7 +136,10 @@ test('a secondment ends automatically, and the official keeps their position num
 
 test('a cancelling order restores the values that the file had before the cancelled order', async (t) => {
   const {deps, official, other, order, night} = await house(t)
-  const first = await order(orderHeadingInput({kind: 'second'}), orderLineInput(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
+  const first = await order(
+    orderHeadingInput({kind: 'second'}),
+    orderLineInput(official.id, {toUnitId: other, untilOn: '2027-03-31'}),
+  )
   await night()
   await order(orderHeadingInput({kind: 'cancel', correctsOrderId: first}))
   await night()
@@ -142,7 +155,10 @@ test('a correcting order replaces the lines of the order that it corrects', asyn
   const {deps, official, order, night} = await house(t)
   const first = await order(orderHeadingInput(), orderLineInput(official.id, {toSalary: 3_000_000}))
   await night()
-  await order(orderHeadingInput({kind: 'correct', correctsOrderId: first}), orderLineInput(official.id, {toSalary: 3_010_000}))
+  await order(
+    orderHeadingInput({kind: 'correct', correctsOrderId: first}),
+    orderLineInput(official.id, {toSalary: 3_010_000}),
+  )
   await night()
   t.is((await rowOf(deps, official.id)).salary, 3_010_000)
   t.is((await stateOf(deps, first)).state, 'cancelled')
@@ -150,7 +166,10 @@ test('a correcting order replaces the lines of the order that it corrects', asyn
 
 test('cancelling an order is blocked, with the reason, until a later order that depends on it is cancelled', async (t) => {
   const {deps, official, order, night} = await house(t)
-  const first = await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(official.id, {toPositionTitle: 'นิติกร', toSalary: 3_000_000}))
+  const first = await order(
+    orderHeadingInput({kind: 'relocate'}),
+    orderLineInput(official.id, {toPositionTitle: 'นิติกร', toSalary: 3_000_000}),
+  )
   await night()
   const third = await order(orderHeadingInput({kind: 'cancel', correctsOrderId: first, effectiveOn: '2027-02-01'}))
   const second = await order(
@@ -158,7 +177,9 @@ test('cancelling an order is blocked, with the reason, until a later order that 
     orderLineInput(official.id, {toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_200_000}),
   )
   await night()
-  const refused = await t.throwsAsync(order(orderHeadingInput({kind: 'cancel', correctsOrderId: first})), {instanceOf: Refusal})
+  const refused = await t.throwsAsync(order(orderHeadingInput({kind: 'cancel', correctsOrderId: first})), {
+    instanceOf: Refusal,
+  })
   t.like(refused?.problems[0]?.message, {key: 'order.problem.restsOnOrder', values: {order: '4521/2570'}})
   await night('2027-02-01')
   t.like(await stateOf(deps, third), {state: 'in-force'})
@@ -177,10 +198,18 @@ test('an order is rejected with a specific error for a salary conflict, an inval
   const first = orderHeadingInput()
   await order(first, pay)
   await night()
-  t.deepEqual(await keysOf(t, order(orderHeadingInput({effectiveOn: '2027-01-10'}), pay)), ['order.problem.later.salary'])
-  t.true((await keysOf(t, order(orderHeadingInput({effectiveOn: '2010-01-10'}), pay)))?.includes('order.problem.beforeEntry'))
+  t.deepEqual(await keysOf(t, order(orderHeadingInput({effectiveOn: '2027-01-10'}), pay)), [
+    'order.problem.later.salary',
+  ])
+  t.true(
+    (await keysOf(t, order(orderHeadingInput({effectiveOn: '2010-01-10'}), pay)))?.includes(
+      'order.problem.beforeEntry',
+    ),
+  )
   const backwards = orderLineInput(official.id, {toUnitId: other, untilOn: '2027-01-01'})
-  t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'second'}), backwards)), ['order.problem.endsBeforeItBegins'])
+  t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'second'}), backwards)), [
+    'order.problem.endsBeforeItBegins',
+  ])
   t.deepEqual(await keysOf(t, order(orderHeadingInput({number: first.number}), pay)), ['register.problem.usedBy'])
   await order(orderHeadingInput({kind: 'resign'}), orderLineInput(official.id))
   await night()
@@ -195,10 +224,14 @@ test('from the retirement date, an official can appear only in the retirement or
   const moved = orderLineInput(official.id, {toUnitId: other})
   const paid = orderLineInput(official.id, {toSalary: 3_000_000})
   for (const effectiveOn of ['2027-01-10', '2027-03-01'])
-    t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'relocate', effectiveOn}), moved)), ['order.problem.retired'])
+    t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'relocate', effectiveOn}), moved)), [
+      'order.problem.retired',
+    ])
   t.deepEqual(await keysOf(t, order(orderHeadingInput({effectiveOn: '2027-01-11'}), paid)), ['order.problem.retired'])
   await t.notThrowsAsync(order(orderHeadingInput({effectiveOn: '2027-01-10'}), paid))
-  await t.notThrowsAsync(order(orderHeadingInput({kind: 'retire', effectiveOn: '2027-01-10'}), orderLineInput(official.id)))
+  await t.notThrowsAsync(
+    order(orderHeadingInput({kind: 'retire', effectiveOn: '2027-01-10'}), orderLineInput(official.id)),
+  )
 })
 
 test('two order lines cannot fill the same position on the same date', async (t) => {
@@ -206,7 +239,9 @@ test('two order lines cannot fill the same position on the same date', async (t)
   const second = await insertOfficialFromForm(deps, 2, unitId)
   const post = {toUnitId: other, toPositionNumber: '77'}
   await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(official.id, post))
-  t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'relocate'}), orderLineInput(second.id, post))), ['order.problem.postGiven'])
+  t.deepEqual(await keysOf(t, order(orderHeadingInput({kind: 'relocate'}), orderLineInput(second.id, post))), [
+    'order.problem.postGiven',
+  ])
   const both = [
     orderLineInput(official.id, {...post, toPositionNumber: '78'}),
     orderLineInput(second.id, {...post, toPositionNumber: '78'}),
@@ -295,16 +330,25 @@ test('an order can fill a position only if it is not frozen and its holder leave
   await order(orderHeadingInput({kind: 'relocate'}), orderLineInput(official.id, to('903')))
   await night()
   const day = {kind: 'relocate' as const, effectiveOn: '2027-02-01'}
-  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('903')))), ['order.problem.postHeld'])
-  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('904')))), ['order.problem.postFrozen'])
-  await order(orderHeadingInput(day), orderLineInput(second.id, to('903')), orderLineInput(official.id, {toUnitId: unitId, toPositionNumber: '905'}))
+  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('903')))), [
+    'order.problem.postHeld',
+  ])
+  t.deepEqual(await keysOf(t, order(orderHeadingInput(day), orderLineInput(second.id, to('904')))), [
+    'order.problem.postFrozen',
+  ])
+  await order(
+    orderHeadingInput(day),
+    orderLineInput(second.id, to('903')),
+    orderLineInput(official.id, {toUnitId: unitId, toPositionNumber: '905'}),
+  )
   await night('2027-02-01')
   t.is((await rowOf(deps, official.id)).positionId, null)
   t.is((await rowOf(deps, second.id)).positionNumber, '903')
   await order(orderHeadingInput({kind: 'resign', effectiveOn: '2027-03-01'}), orderLineInput(second.id))
-  t.deepEqual(await keysOf(t, order(orderHeadingInput({...day, effectiveOn: '2027-02-20'}), orderLineInput(third.id, to('903')))), [
-    'order.problem.postHeld',
-  ])
+  t.deepEqual(
+    await keysOf(t, order(orderHeadingInput({...day, effectiveOn: '2027-02-20'}), orderLineInput(third.id, to('903')))),
+    ['order.problem.postHeld'],
+  )
   await order(orderHeadingInput({...day, effectiveOn: '2027-03-01'}), orderLineInput(third.id, to('903')))
   await night('2027-03-01')
   t.is((await rowOf(deps, third.id)).positionNumber, '903')

@@ -13,7 +13,7 @@ import {consoleCaller} from '../../../../support/console.ts'
 import {freshDatabaseUrl} from '../../../../support/database.ts'
 import {person} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
@@ -26,10 +26,14 @@ test('a process killed while applying an order writes nothing, and the next run 
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const officials = [await insertOfficialFromForm(deps, 1, id(treasuryOfficeName)), await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))]
+  const officials = [
+    await insertOfficialFromForm(deps, 1, id(treasuryOfficeName)),
+    await insertOfficialFromForm(deps, 2, id(treasuryOfficeName)),
+  ]
   await transact(deps, hr.caller, async (tx) => {
     const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput())
-    for (const official of officials) await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
+    for (const official of officials)
+      await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
     await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
   })
   const seen = async () => ({

@@ -22,9 +22,13 @@ import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {propertyRunCount} from '../../../../support/database.ts'
 import {person as account} from '../../../../support/people.ts'
-import {newOfficialInput, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
-import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
+import {insertOfficialFromForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
+import {
+  buildPersonnelWorkbook,
+  personnelWorkbookRow,
+  treasuryOfficeName,
+} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const begin: Day = '2027-01-15'
@@ -131,7 +135,9 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
     const people: {id: string; number: number; said: Statement[]}[] = []
     for (let each = 0; each < 2; each += 1) {
       number += 1
-      const {id: official, createdAt: at} = await insertOfficialFromForm(deps, number, unitIds[0] ?? '', {positionSince: ''})
+      const {id: official, createdAt: at} = await insertOfficialFromForm(deps, number, unitIds[0] ?? '', {
+        positionSince: '',
+      })
       const say = (kind: Kind, value: unknown): Statement => ({
         kind,
         from: always,
@@ -258,7 +264,9 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
         const row = await rowOf(whose.id)
         const salary = pays[input.to] ?? 0
         const body = {
-          ...newOfficialInput(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
+          ...newOfficialInput(whose.number, row.unitId, {
+            positionSince: row.positionSince ? thai(row.positionSince) : '',
+          }),
           nationalId: '',
           status: row.status,
           salary: String(salary / 100),

@@ -7,14 +7,17 @@ import {testDeps} from '../../../../support/app.ts'
 import {quick} from '../../../../support/marks.ts'
 import {person} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
-quick(test)('`lastPlace` returns the highest line position, so that a line added after a removal gets an unused position', (t) => {
-  t.is(lastOrderLineNumber([]), 0)
-  t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
-})
+quick(test)(
+  '`lastPlace` returns the highest line position, so that a line added after a removal gets an unused position',
+  (t) => {
+    t.is(lastOrderLineNumber([]), 0)
+    t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
+  },
+)
 
 test('an order’s history records the changed fields of a line, but not the salary', async (t) => {
   const deps = await testDeps(t)
@@ -25,7 +28,11 @@ test('an order’s history records the changed fields of a line, but not the sal
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
   await transact(deps, caller, async (tx) => {
     const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({kind: 'relocate'}))
-    await addOrderLine(tx, orderId, orderLineInput(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
+    await addOrderLine(
+      tx,
+      orderId,
+      orderLineInput(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}),
+    )
     const [line] = await listOrderLines(tx.db, orderId)
     const input = orderLineInput(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
     await changeOrderLine(tx, orderId, line?.id ?? '', input)

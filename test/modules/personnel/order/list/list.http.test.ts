@@ -20,7 +20,10 @@ async function house(t: ExecutionContext) {
   const served = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const hr = served.as(cookie)
-  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), {
+    firstName: 'ประเสริฐ',
+    surname: 'ศรีมุกดา',
+  })
   const make = async (subject: string, more: Record<string, string> = {}) => {
     const recorded = more.number ? {path: '/recorded', fields: {...paper, numberYear: '2570'}} : {path: '', fields: {}}
     const order = {kind: 'salary', subject, effectiveOn: '10/1/2570', ...recorded.fields, ...more}

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {
   buildAppointmentFacts,
-  type RuleSubjectLine,
   buildResignationFacts,
+  type RuleSubjectLine,
 } from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
 /** An order line that reassigns an official within the same position type, with all optional facts unknown. */

@@ -11,7 +11,7 @@ import {appointmentRuleSubject} from '#modules/personnel/order/rule-subject/rule
 import {testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -22,7 +22,8 @@ async function house(t: ExecutionContext) {
   const provinceId = units[0]?.provinceId ?? ''
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials: string[] = []
-  for (let number = 1; number <= 4; number += 1) officials.push((await insertOfficialFromForm(deps, number, id(treasuryOfficeName))).id)
+  for (let number = 1; number <= 4; number += 1)
+    officials.push((await insertOfficialFromForm(deps, number, id(treasuryOfficeName))).id)
   const order = async (head: Partial<RecordedOrder>, lines: NewOrderLine[]) => {
     deps.clock = fixedDateClock(head.effectiveOn ?? '2027-01-10')
     return transact(deps, caller, async (tx) => {

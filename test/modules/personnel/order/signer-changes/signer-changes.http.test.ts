@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {listRecordDecisions, listDecisionSteps} from '#services/approvals'
+import {listDecisionSteps, listRecordDecisions} from '#services/approvals'
 import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../../../support/html.ts'
 import {isAwaitingVerification} from '../../../../support/personnel/comparison.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {prefilledValues, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {type Fields, insertOfficialFromForm, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {printedText} from '../../../../support/services/wording.ts'
 
@@ -28,7 +28,11 @@ async function proposedOrder(t: ExecutionContext) {
   await deps.db.updateTable('decision').set({proposedOn: '2027-01-11'}).execute()
   await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-11'}).execute()
   const paper = `${request}/paper`
-  const signature = {...(prefilledValues((await page(paper)).form) as Fields), outcome: 'approve', signedOn: '12/1/2570'}
+  const signature = {
+    ...(prefilledValues((await page(paper)).form) as Fields),
+    outcome: 'approve',
+    signedOn: '12/1/2570',
+  }
   return {
     ...desk,
     governor,
@@ -92,7 +96,10 @@ test('the signer’s changes can replace an official in the order, and a manuall
   t.is((await hr.post(complete, {})).status, 303)
   const [corrected] = await requests()
   t.regex(corrected?.content ?? '', /สมปอง/)
-  t.regex((await listDecisionSteps(deps.db, corrected?.id ?? ''))[0]?.signature ?? '', /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/)
+  t.regex(
+    (await listDecisionSteps(deps.db, corrected?.id ?? ''))[0]?.signature ?? '',
+    /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/,
+  )
 })
 
 test('handwritten changes cannot be recorded for an order that is unsigned or was signed on screen', async (t) => {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadValidEntriesByOfficial} from '#modules/personnel/entry/entry.store.ts'
-import {scheduleJob, runJobs} from '#services/jobs'
+import {runJobs, scheduleJob} from '#services/jobs'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 import {positionInput} from '../../../../support/personnel/positions.ts'
 

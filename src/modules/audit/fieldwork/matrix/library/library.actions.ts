@@ -15,7 +15,8 @@ async function assertFitsLibrary(tx: Tx, unitId: string, input: MatrixRowContent
   const {inUse} = await loadMatrixLibrary(tx.db, tx.ability, unitId)
   const others = inUse.filter(({id, own}) => own !== null && id !== self)
   if (others.some((each) => matrixRowsConflict(each, input))) throw conflict('matrix.problem.inLibrary')
-  if (others.length >= maxMatrixTemplates) throw invalidField('', 'matrix.problem.libraryFull', {most: maxMatrixTemplates})
+  if (others.length >= maxMatrixTemplates)
+    throw invalidField('', 'matrix.problem.libraryFull', {most: maxMatrixTemplates})
 }
 
 export async function addMatrixTemplate(tx: Tx, unitId: string, input: MatrixRowContent): Promise<string> {
@@ -28,7 +29,11 @@ export async function addMatrixTemplate(tx: Tx, unitId: string, input: MatrixRow
  * Changes an entry of the risk and control library. Matrices that copied the entry earlier are not affected.
  * @throws Refusal conflict: the entry has changed meanwhile
  */
-export async function changeMatrixTemplate(tx: Tx, id: string, input: MatrixRowContent & {version: number}): Promise<void> {
+export async function changeMatrixTemplate(
+  tx: Tx,
+  id: string,
+  input: MatrixRowContent & {version: number},
+): Promise<void> {
   const row = await matrixTemplates.lockForUpdate(tx, id, 'edit', input.version)
   await assertFitsLibrary(tx, row.unitId, input, id)
   await matrixTemplates.change(tx, row, pickMatrixRowContent(input))

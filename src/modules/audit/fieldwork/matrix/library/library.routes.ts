@@ -1,15 +1,31 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, confirmButton, formGroup, loadById, type PageReader, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  formGroup,
+  getPageReader,
+  loadById,
+  type PageReader,
+  parseQueryParams,
+  type Routes,
+  show,
+} from '#web'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {fieldworkTabs} from '../../engagement/work-tabs.ts'
-import {validateControlDetails, matrixTemplateFields} from '../matrix.fields.ts'
+import {matrixTemplateFields, validateControlDetails} from '../matrix.fields.ts'
 import {withSubjectQuery} from '../matrix.ts'
 import {formatMatrixRowTexts} from '../matrix-text.ts'
 import type {MatrixTemplateTable} from '../tables.ts'
 import {addMatrixTemplate, changeMatrixTemplate, setMatrixTemplateWithdrawn} from './library.actions.ts'
 import {loadMatrixLibrary, matrixTemplates} from './library.store.ts'
-import {type MatrixLibraryEntry, type buildMatrixLibrary, matrixLibraryPath, loadStarterEntries, matrixTemplatePath} from './library.ts'
+import {
+  type buildMatrixLibrary,
+  loadStarterEntries,
+  type MatrixLibraryEntry,
+  matrixLibraryPath,
+  matrixTemplatePath,
+} from './library.ts'
 
 const subjectPath = (subject: string): string => withSubjectQuery(matrixLibraryPath, subject)
 
@@ -134,7 +150,8 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
 async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'MatrixTemplate')) throw notFound()
-  const {subject} = ctx.params.id === undefined ? parseQueryParams(ctx) : await loadById(deps, matrixTemplates, 'read')(ctx)
+  const {subject} =
+    ctx.params.id === undefined ? parseQueryParams(ctx) : await loadById(deps, matrixTemplates, 'read')(ctx)
   const page = libraryPage(await loadMatrixLibrary(deps.db, ability, null), subject, getPageReader(ctx, deps))
   show(ctx, deps, 'audit/matrix/library', page)
 }

@@ -1,4 +1,4 @@
-import {type Ability, entity, buildNameLookup, type Reader} from '#core'
+import {type Ability, buildNameLookup, entity, type Reader} from '#core'
 import {buildMatrixLibrary, matrixTemplatePath} from './library.ts'
 
 export const matrixTemplates = entity('matrixTemplate', {

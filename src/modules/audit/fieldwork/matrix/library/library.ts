@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs'
 import {once} from '#lib'
 import {inThaiOrder} from '#thai'
 import {isSameRisk} from '../matrix.ts'
-import type {MatrixTemplateTable, MatrixRowContent} from '../tables.ts'
+import type {MatrixRowContent, MatrixTemplateTable} from '../tables.ts'
 
 export const matrixLibraryPath = '/audit/matrix-library'
 export const matrixTemplatePath = (id: string): string => `${matrixLibraryPath}/${id}`

@@ -6,7 +6,7 @@ import type {EngagementTable} from '../../../tables.ts'
 import {findings} from '../finding.store.ts'
 import {findingResponses, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {listConfirmedResponses} from './answer.store.ts'
-import {isResponseConfirmed, canReplyToResponse} from './answer.ts'
+import {canReplyToResponse, isResponseConfirmed} from './answer.ts'
 
 /** The auditors' reply to a response. `answer` is the id of the agency response that the auditor saw. */
 type Reply = {reply: string; answer: string | null; version: number}

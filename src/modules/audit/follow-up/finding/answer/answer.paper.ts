@@ -10,7 +10,7 @@ import {longDay} from '../finding.paper.ts'
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {awaitsAgencyResponse} from '../follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
-import {responseFilesSubject, findingVersionNumber, isResponseConfirmed} from './answer.ts'
+import {findingVersionNumber, isResponseConfirmed, responseFilesSubject} from './answer.ts'
 
 const t = translator('th')
 
@@ -18,7 +18,10 @@ const t = translator('th')
 type ResponseWithFiles = {answer: FindingResponseTable; files: string[]}
 
 /** Groups confirmed responses by finding id, keeping each finding's latest response and all its file names. */
-export async function loadLatestResponsesByFinding(db: Reader, answers: FindingResponseTable[]): Promise<Map<string, ResponseWithFiles>> {
+export async function loadLatestResponsesByFinding(
+  db: Reader,
+  answers: FindingResponseTable[],
+): Promise<Map<string, ResponseWithFiles>> {
   const ids = answers.map(({id}) => id)
   const sent = Map.groupBy(await filesOfRecords(db, responseFilesSubject, ids), ({subjectId}) => subjectId)
   const found = new Map<string, ResponseWithFiles>()
@@ -32,7 +35,8 @@ export async function loadLatestResponsesByFinding(db: Reader, answers: FindingR
 /** The deadline for the agency's response. `final` is true once the time to respond has ended. */
 type ResponseDeadline = {responseDueOn: string | null; final: boolean}
 
-const respondsToCurrentVersion = (finding: FindingTable, {answer}: ResponseWithFiles): boolean => findingVersionNumber(answer) === findingVersionNumber(finding)
+const respondsToCurrentVersion = (finding: FindingTable, {answer}: ResponseWithFiles): boolean =>
+  findingVersionNumber(answer) === findingVersionNumber(finding)
 
 const noResponseLabel = (final: boolean) => (final ? 'ไม่ได้ชี้แจง' : 'ยังไม่ได้ชี้แจง')
 
@@ -40,7 +44,11 @@ const noResponseLabel = (final: boolean) => (final ? 'ไม่ได้ชี�
  * Builds the section on the agency's response, printed under an issued finding. If the agency has not responded to an
  * amendment, its earlier response is shown.
  */
-export function agencyResponseBlocks(finding: FindingTable, payload: ResponseWithFiles | undefined, time: ResponseDeadline): DocumentBlock[] {
+export function agencyResponseBlocks(
+  finding: FindingTable,
+  payload: ResponseWithFiles | undefined,
+  time: ResponseDeadline,
+): DocumentBlock[] {
   if (finding.issuedOn === null) return []
   const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
   if (payload && respondsToCurrentVersion(finding, payload))
@@ -75,7 +83,11 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: R
 }
 
 /** Builds the report's summary rows on which findings the agency disputes, accepts or has not responded to. */
-export function responseSummaryRows(findings: readonly FindingTable[], payload: ReadonlyMap<string, ResponseWithFiles>, final: boolean) {
+export function responseSummaryRows(
+  findings: readonly FindingTable[],
+  payload: ReadonlyMap<string, ResponseWithFiles>,
+  final: boolean,
+) {
   const standOf = (finding: FindingTable): string => {
     const own = payload.get(finding.id)
     // An objection to an earlier version still counts if the agency does not respond to the amendment.
@@ -84,7 +96,10 @@ export function responseSummaryRows(findings: readonly FindingTable[], payload: 
   }
   const issued = findings.filter(({issuedOn}) => issuedOn !== null)
   const groups = Map.groupBy(issued, standOf)
-  const order = [...['disagree', 'in-part', 'agree'].map((stance) => t(`auditee.stance.${stance}`)), noResponseLabel(final)]
+  const order = [
+    ...['disagree', 'in-part', 'agree'].map((stance) => t(`auditee.stance.${stance}`)),
+    noResponseLabel(final),
+  ]
   return order.flatMap((stand) => {
     const numbers = groups.get(stand)?.map(({number}) => number) ?? []
     const value = `${numbers.length} ข้อ (ข้อที่ ${numbers.join(', ')})`
@@ -92,16 +107,21 @@ export function responseSummaryRows(findings: readonly FindingTable[], payload: 
   })
 }
 
-
 /**
  * Builds the printed history of an issued finding: its amendments, the response with the auditors' reply, and its
  * withdrawal.
  */
-export async function loadFindingHistoryBlocks(db: Reader, finding: FindingTable, today: Day): Promise<DocumentBlock[]> {
+export async function loadFindingHistoryBlocks(
+  db: Reader,
+  finding: FindingTable,
+  today: Day,
+): Promise<DocumentBlock[]> {
   const {id, engagementId, answerDueOn, state} = finding
   const issued = engagementId === null ? [] : await listIssuedFindingEditions(db, engagementId)
   const editions = issued.filter(({findingId}) => findingId === id)
-  const payload = (await loadLatestResponsesByFinding(db, (await listFindingResponses(db, id)).filter(isResponseConfirmed))).get(id)
+  const payload = (
+    await loadLatestResponsesByFinding(db, (await listFindingResponses(db, id)).filter(isResponseConfirmed))
+  ).get(id)
   const responseDueOn = (await engagementById(db, engagementId ?? ''))?.responseDueOn ?? null
   const due = answerDueOn ?? responseDueOn
   const time = {responseDueOn, final: due !== null && !awaitsAgencyResponse(finding, due, today)}

@@ -8,7 +8,7 @@ import {findingFormOptions, findingForms, loadFinding} from '../finding-forms.ts
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {replyToAnswer} from './answer.actions.ts'
 import {buildResponseView} from './answer.page.ts'
-import {responseFilesSubject, isResponseConfirmed} from './answer.ts'
+import {isResponseConfirmed, responseFilesSubject} from './answer.ts'
 
 /** The auditors' reply to the answer of an agency. */
 export function replyRoutes(router: Routes, deps: Deps): void {

@@ -1,11 +1,11 @@
 import type {Reader, Translate} from '#core'
-import {cardIfUnrecorded, type OverviewCard, buildOverviewCard} from '#services/briefing'
+import {buildOverviewCard, cardIfUnrecorded, type OverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {buildBarChart} from '#web/charts'
 import type {Agency} from '../../../agencies.ts'
 import {auditRecordsStartSource} from '../../../records-begin.store.ts'
-import {type FindingCounts, countOpenFindingsByAge} from './board.counts.store.ts'
+import {countOpenFindingsByAge, type FindingCounts} from './board.counts.store.ts'
 import {findingsBoardPath} from './board.ts'
 
 const overdue: [string, string] = ['what', 'overdue']
@@ -31,7 +31,11 @@ export async function findingsCard(db: Reader, units: readonly string[], reader:
 const maxAgencies = 4
 
 /** Builds the overview card of the agencies with the most overdue findings. Returns no card if nothing is overdue. */
-export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<string, Agency>, t: Translate): OverviewCard[] {
+export function lateAgenciesCards(
+  counts: FindingCounts,
+  agencies: ReadonlyMap<string, Agency>,
+  t: Translate,
+): OverviewCard[] {
   if (counts.overdue === 0) return []
   const title = t('overview.lateFindings.title')
   const rows = counts.overdueOf.slice(0, maxAgencies).map(({agencyId, count}) => ({
@@ -42,5 +46,14 @@ export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<s
   }))
   const unit = t('overview.lateFindings.unit', {count: counts.overdueOf.length})
   const figure = formatNumber(counts.overdue)
-  return [buildOverviewCard({id: 'late-findings', title, href: findingsBoardPath([overdue]), figure, unit, chart: buildBarChart(title, rows, t)})]
+  return [
+    buildOverviewCard({
+      id: 'late-findings',
+      title,
+      href: findingsBoardPath([overdue]),
+      figure,
+      unit,
+      chart: buildBarChart(title, rows, t),
+    }),
+  ]
 }

@@ -3,7 +3,7 @@
 import {cached, type Reader, rawQuery} from '#core'
 import {addDays, addMonths, type Day} from '#thai'
 import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
-import {findingDueSoonDays, type BoardQuickFilter} from './board.ts'
+import {type BoardQuickFilter, findingDueSoonDays} from './board.ts'
 
 type CountRow = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
   Exclude<BoardQuickFilter, 'response' | 'reply'>,
@@ -87,7 +87,9 @@ export async function countOpenFindingsByAge(db: Reader, units: readonly string[
 
 /** Returns the earliest due date among these audit units' open findings whose corrective action is incomplete. */
 export async function earliestFindingDueDate(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
-  const days = (await loadCountRows(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
+  const days = (await loadCountRows(db, today)).flatMap(
+    (cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [],
+  )
   return days.sort()[0] ?? null
 }
 

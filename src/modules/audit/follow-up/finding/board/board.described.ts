@@ -1,20 +1,20 @@
 // The API description of the findings board.
 import {z} from 'zod'
 import {
+  type ApiListDescription,
   arrangementQuery,
   badge,
-  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
   maybeText,
   opaqueObjects,
-  text,
   pickListFields,
+  text,
 } from '#services/api'
 import {findingsPath} from '../finding.ts'
-import {boardStates, boardSortOrders, boardQuickFilters} from './board.ts'
+import {boardQuickFilters, boardSortOrders, boardStates} from './board.ts'
 
 const late = z.boolean().describe('Its deadline has passed.')
 const tort = z.looseObject({

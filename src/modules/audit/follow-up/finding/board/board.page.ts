@@ -1,26 +1,31 @@
 import {can, type Translate} from '#core'
 import {daysBetween, formatWithCommas} from '#thai'
-import {buildTranslatedOptions, type PageReader, pageHead, buildPager} from '#web'
+import {buildPager, buildTranslatedOptions, type PageReader, pageHead} from '#web'
 import {type Agency, agencyOptions} from '../../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {calculateFindingBalance} from '../balance.ts'
-import {findingPath, findingsPath, findingStateBadge} from '../finding.ts'
-import {awaitsCorrectiveAction, awaitsVerification, type Completion, isFindingInFollowUp} from '../follow-up/follow-up.ts'
+import {findingPath, findingStateBadge, findingsPath} from '../finding.ts'
+import {
+  awaitsCorrectiveAction,
+  awaitsVerification,
+  type Completion,
+  isFindingInFollowUp,
+} from '../follow-up/follow-up.ts'
 import {sourceReplyBadge} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
-import {type FindingObligationsLookup, formatBoardAmounts, tortSummary} from './board.owed.ts'
+import {type FindingObligationsLookup, formatBoardAmounts, tortSummary} from './board.obligations.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
-  boardQueryParams,
-  findingsBoardPath,
-  boardStates,
-  formatBoardCursor,
-  boardSortOrders,
-  findingDueSoonDays,
   type BoardQuickFilter,
+  boardQueryParams,
   boardQuickFilters,
+  boardSortOrders,
+  boardStates,
+  findingDueSoonDays,
+  findingsBoardPath,
+  formatBoardCursor,
 } from './board.ts'
 
 export type FindingsBoardData = {
@@ -50,7 +55,8 @@ const tones = {
 
 /** The badge of a finding: its state, or what it waits for. */
 export function findingProgressBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>, t: Translate) {
-  if (isFindingInFollowUp(row) && row.verifiedOn !== null) return {tone: 'good' as const, label: t('followUp.state.verified')}
+  if (isFindingInFollowUp(row) && row.verifiedOn !== null)
+    return {tone: 'good' as const, label: t('followUp.state.verified')}
   if (awaitsVerification(row)) return {tone: 'attention' as const, label: t('followUp.state.done')}
   return findingStateBadge(row, t)
 }
@@ -96,7 +102,8 @@ export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: 
     next,
     total: narrowed ? null : counts.all,
     pager: buildPager(onFirst ? null : findingsBoardPath(fields), next),
-    export: shown.length > 0 ? {href: findingsBoardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
+    export:
+      shown.length > 0 ? {href: findingsBoardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
     print: findingsBoardPath([], '/report'),
     register: unit && can(ability, 'draft', 'Finding', {unitId: unit.id}) ? `${findingsPath}/others/new` : null,
     empty: {
@@ -182,7 +189,11 @@ export function boardFilters(
       options: buildTranslatedOptions(boardStates, 'finding.state', t),
       blank: 'followUp.board.open',
     },
-    {name: 'origin', label: 'followUp.originLabel', options: buildTranslatedOptions(['own', 'others'], 'followUp.origin', t)},
+    {
+      name: 'origin',
+      label: 'followUp.originLabel',
+      options: buildTranslatedOptions(['own', 'others'], 'followUp.origin', t),
+    },
   ]
   return {...place, filters}
 }

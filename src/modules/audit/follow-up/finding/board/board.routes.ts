@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {exportRoutes} from '#services/exports'
 import {arrangeList, listRoutes} from '#services/lists'
-import {type Ctx, parseQueryParams, type Routes, getPageReader, translatorFor} from '#web'
-import {listAuditableAgencies, agenciesById} from '../../../agencies.ts'
+import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor} from '#web'
+import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
@@ -10,12 +10,12 @@ import {countOwedReplies} from '../others/others.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import {findingsCard, lateAgenciesCards} from './board.cards.ts'
 import {countOpenFindings} from './board.counts.store.ts'
-import {loadFindingObligations} from './board.owed.ts'
+import {loadFindingObligations} from './board.obligations.ts'
 import {boardFilters, findingsBoardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
 import {findingsSource} from './board.source.ts'
 import {boardPageSize, listBoardFindings, listInspectableAuditUnitIds} from './board.store.ts'
-import {exportFindingsJob, readBoardFilter, parseBoardCursor} from './board.ts'
+import {exportFindingsJob, parseBoardCursor, readBoardFilter} from './board.ts'
 
 /**
  * The board of open findings. Register before the routes of a single finding, whose `:id` would match these addresses
@@ -58,7 +58,8 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     pageSize: boardPageSize,
   })
   const rows =
-    list.rows ?? (await listBoardFindings(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}))
+    list.rows ??
+    (await listBoardFindings(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}))
   const read = {
     rows,
     owed: await loadFindingObligations(db, reader.ability, rows, reader.today),

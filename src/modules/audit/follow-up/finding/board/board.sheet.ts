@@ -3,13 +3,13 @@
 import {type Translate, termsInEnglish, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, splitRowsIntoBatches, type SheetLoader} from '#services/lists'
+import {arrangeSheet, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
-import {assessedOutstanding, type FindingObligationsLookup, loadFindingObligations} from './board.owed.ts'
+import {assessedOutstanding, type FindingObligationsLookup, loadFindingObligations} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
 import {findingsBatchSize, findingsSource, readFindingBatches} from './board.source.ts'
-import {listBoardFindingsForExport, type ExportedFinding, listInspectableAuditUnitIds} from './board.store.ts'
+import {type ExportedFinding, listBoardFindingsForExport, listInspectableAuditUnitIds} from './board.store.ts'
 import {boardQueryParams, readBoardFilter} from './board.ts'
 
 const headings = [

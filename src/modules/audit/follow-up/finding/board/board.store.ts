@@ -1,11 +1,26 @@
 // Queries for the findings board. To stay fast with many findings, they run one index scan per status, limit each scan
 // to a page, and merge the results.
-import {type Ability, runConcatenatedQuery, forceIndexHint, cachedConcatenatedQuery, isDatabaseServer, type Reader, buildConcatenatedQuery} from '#core'
+import {
+  type Ability,
+  buildConcatenatedQuery,
+  cachedConcatenatedQuery,
+  forceIndexHint,
+  isDatabaseServer,
+  type Reader,
+  runConcatenatedQuery,
+} from '#core'
 import {addDays, type Day} from '#thai'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
 import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
-import {type BoardFilter, type BoardCursor, boardStates, type BoardSortOrder, findingDueSoonDays, type BoardQuickFilter} from './board.ts'
+import {
+  type BoardCursor,
+  type BoardFilter,
+  type BoardQuickFilter,
+  type BoardSortOrder,
+  boardStates,
+  findingDueSoonDays,
+} from './board.ts'
 
 export const boardPageSize = 50
 
@@ -60,7 +75,10 @@ type SqlFragment = {text: string; values: unknown[]}
 
 const quickFilterConditions: Record<BoardQuickFilter, (today: Day) => SqlFragment> = {
   overdue: (today) => ({text: `due_on < ? and ${notCompletedSql}`, values: [today]}),
-  soon: (today) => ({text: `due_on >= ? and due_on <= ? and ${notCompletedSql}`, values: [today, addDays(today, findingDueSoonDays)]}),
+  soon: (today) => ({
+    text: `due_on >= ? and due_on <= ? and ${notCompletedSql}`,
+    values: [today, addDays(today, findingDueSoonDays)],
+  }),
   response: () => ({text: "state = 'issued'", values: []}),
   verification: () => ({text: 'done_reported_on is not null and verified_on is null', values: []}),
   extension: () => ({text: 'extension_asked_on is not null', values: []}),
@@ -68,7 +86,10 @@ const quickFilterConditions: Record<BoardQuickFilter, (today: Day) => SqlFragmen
   reply: () => ({text: "reply_due_on > ''", values: []}),
 }
 
-const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<BoardSortOrder, string>
+const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<
+  BoardSortOrder,
+  string
+>
 
 /**
  * Chooses the database index that matches the board's sort order. One agency's findings are few enough to sort without
@@ -84,7 +105,11 @@ function chooseIndex({agency, severity, order}: BoardFilter): string {
  * The severity level that one index scan covers, or all levels if `severity` is null. `between` selects obsolete levels
  * whose names sort between two current levels.
  */
-type SeverityRange = {severity: string | null; rank: number; between?: {above?: string | undefined; below?: string | undefined}}
+type SeverityRange = {
+  severity: string | null
+  rank: number
+  between?: {above?: string | undefined; below?: string | undefined}
+}
 
 const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: SeverityRange): string => {
   if (filter.what === 'reply') return forceIndexHint(db, 'finding_by_reply')
@@ -174,7 +199,9 @@ async function runMergedScans<R extends BoardRow>(
   // The reply filter includes closed findings, because a reply can still be due after closure.
   const usual = filter.what === 'reply' ? boardStates : openFindingStates
   const states = filter.state ? [filter.state] : usual
-  const grades = listSeverityRanges(filter, severities).filter(({rank}) => params.from === null || rank >= params.from.rank)
+  const grades = listSeverityRanges(filter, severities).filter(
+    ({rank}) => params.from === null || rank >= params.from.rank,
+  )
   const pieces = units.flatMap((unitId) =>
     states.flatMap((state) => grades.map((grade) => buildIndexScan(db, filter, {unitId, state, grade}, params))),
   )

@@ -6,7 +6,7 @@ import {countUndeliveredRequests} from '../../../fieldwork/request/document-requ
 import {documentRequestsPath} from '../../../fieldwork/request/document-request.ts'
 import {findingPath} from '../finding.ts'
 import {countOwedReplies} from '../others/others.store.ts'
-import {listFindingsAwaitingAuditors, countOpenFindings, earliestFindingDueDate} from './board.counts.store.ts'
+import {countOpenFindings, earliestFindingDueDate, listFindingsAwaitingAuditors} from './board.counts.store.ts'
 import {listInspectableAuditUnitIds} from './board.store.ts'
 import {type BoardFilter, boardQueryParams, findingsBoardPath} from './board.ts'
 
@@ -50,7 +50,9 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ]
   }
   const isFew = (count: number) => count > 0 && count <= maxNamed
-  const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await listFindingsAwaitingAuditors(db) : []
+  const waiting = [counts.verification, counts.extension, counts.closure].some(isFew)
+    ? await listFindingsAwaitingAuditors(db)
+    : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
   /** Returns the task for one kind of decision. It lists each finding only if the reader may follow up every counted finding. */
   const toDecide = (what: keyof typeof decisionActions, rows: typeof waiting) => {

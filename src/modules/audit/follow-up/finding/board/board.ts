@@ -10,7 +10,15 @@ import {openFindingStates} from '../follow-up/follow-up.ts'
  * The board's quick filters, each with a tile that counts its findings. Their labels have the message keys
  * `followUp.what.<filter>`.
  */
-export const boardQuickFilters = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure', 'reply'] as const
+export const boardQuickFilters = [
+  'overdue',
+  'soon',
+  'response',
+  'verification',
+  'extension',
+  'closure',
+  'reply',
+] as const
 export type BoardQuickFilter = (typeof boardQuickFilters)[number]
 
 export const boardSortOrders = ['due', 'age', 'severity'] as const

@@ -8,12 +8,18 @@ import {lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actio
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import type {EngagementTable, FindingTable} from '../../../tables.ts'
-import {assertNotBarredFromFinding} from '../bars.ts'
+import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {findings, listEngagementFindings, findInspectableFinding, lockEngagementFindings, nextFindingNumber} from '../finding.store.ts'
-import {missingFindingParts, acceptsDraftFindings} from '../finding.ts'
-import {listCitedPaperIds, citePapers, papersToCite} from '../finding-reference.store.ts'
+import {
+  findInspectableFinding,
+  findings,
+  listEngagementFindings,
+  lockEngagementFindings,
+  nextFindingNumber,
+} from '../finding.store.ts'
+import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
+import {citePapers, listCitedPaperIds, papersToCite} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {validateRepeatCitation} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
@@ -117,7 +123,9 @@ export async function issueFindings(
   day: Day,
 ): Promise<number> {
   tx.require('issue', 'Finding', {unitId})
-  const drafts = (await lockEngagementFindings(tx.db, id, 'draft')).filter((each) => missingFindingParts(each).length === 0)
+  const drafts = (await lockEngagementFindings(tx.db, id, 'draft')).filter(
+    (each) => missingFindingParts(each).length === 0,
+  )
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
   }
@@ -145,7 +153,9 @@ async function assertValidInput(
     wrong('severity', 'form.choiceUnknown')
   const {agencyId} = input
   const repeatOf = current?.agencyId === agencyId ? current.repeatOf : null
-  problems.push(...(await validateRepeatCitation(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)))
+  problems.push(
+    ...(await validateRepeatCitation(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)),
+  )
   const noted = input.seriousNotedOn
   if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')
   if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)
@@ -214,7 +224,6 @@ export async function unissueFindings(tx: Tx, engagementId: string, reason: stri
   }
 }
 
-
 /**
  * Attaches a file to a finding, such as evidence or the letter that reported it.
  * @throws Refusal not-found, forbidden; conflict: the finding is closed or withdrawn; invalid at `file`: too large, or
@@ -239,6 +248,7 @@ async function loadFindingForAttachments(tx: Tx, id: string) {
   tx.require('draft', 'Finding', row)
   await assertNotBarredFromFinding(tx, row)
   if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')
-  if (row.engagementId !== null) await requireTeamMember(tx, await lockOpenEngagement(tx, row.engagementId, 'work', null))
+  if (row.engagementId !== null)
+    await requireTeamMember(tx, await lockOpenEngagement(tx, row.engagementId, 'work', null))
   return row
 }

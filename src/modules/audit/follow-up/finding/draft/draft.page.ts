@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
-import {findingMoneyParts, displayedFindingParts} from '../finding.ts'
+import {displayedFindingParts, findingMoneyParts} from '../finding.ts'
 
 /**
  * After an edit conflict, lists the values that the other user saved, to show beside the submitted values. Returns null

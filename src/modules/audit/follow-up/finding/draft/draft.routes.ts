@@ -1,41 +1,58 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
-import {breachesForFinding, findingFromResultsPath, linkResultsToFinding, maxBreachesPerFinding} from '#modules/compliance'
+import {
+  breachesForFinding,
+  findingFromResultsPath,
+  linkResultsToFinding,
+  maxBreachesPerFinding,
+} from '#modules/compliance'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
-  validateRowSelection,
   type DefinePages,
   field,
   formGroup,
+  getPageReader,
   pageHead,
   parseQueryParams,
   type Routes,
-  getPageReader,
   readPageOffset,
   requireSelectedRows,
   tickFields,
   tickPage,
   toRowSelection,
   translatorFor,
+  validateRowSelection,
   withdrawalForm,
   withQuery,
 } from '#web'
-import {listAuditableAgencies, agencyOptions} from '../../../agencies.ts'
+import {agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
 import {engagements, visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
-import {loadInspectableEngagement} from '../../../fieldwork/team/inspected.ts'
+import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
 import type {EngagementTable} from '../../../tables.ts'
-import {validateFindingAmounts, findingFields, severityField, findingTitleField, officeValueOptions} from '../finding.fields.ts'
+import {
+  findingFields,
+  findingTitleField,
+  officeValueOptions,
+  severityField,
+  validateFindingAmounts,
+} from '../finding.fields.ts'
 import {type FindingRow, listInspectableFindings} from '../finding.store.ts'
-import {findingPath, engagementFindingsPath, acceptsDraftFindings} from '../finding.ts'
+import {acceptsDraftFindings, engagementFindingsPath, findingPath} from '../finding.ts'
 import {findingFormOptions, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {listCitedPaperIds, papersToCite} from '../finding-reference.store.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
-import {addFinding, attachFindingFile, changeFinding, draftFindingWithdrawal, removeFindingFile} from './draft.actions.ts'
+import {
+  addFinding,
+  attachFindingFile,
+  changeFinding,
+  draftFindingWithdrawal,
+  removeFindingFile,
+} from './draft.actions.ts'
 import {buildFindingFormModel} from './draft.page.ts'
 
 type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
@@ -88,7 +105,12 @@ export const findingFromResultsRoutes: DefinePages = (router, deps) =>
       // Load the breaches in Thai for every user, because their text goes into the finding.
       return {open, breaches: await breachesForFinding(deps, ability, query, 'th')}
     },
-    fields: {...tickFields, engagementId: field.reference({help: true}), title: findingTitleField, severity: severityField},
+    fields: {
+      ...tickFields,
+      engagementId: field.reference({help: true}),
+      title: findingTitleField,
+      severity: severityField,
+    },
     widgets: async ({open}) => ({
       engagementId: {options: open.map(({id, title}) => ({value: id, label: title}))},
       severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
@@ -104,7 +126,9 @@ export const findingFromResultsRoutes: DefinePages = (router, deps) =>
       const title = t('resultFinding.form.new.title')
       const place = {
         ...pageHead(title, {label: t('compliance.result.list.title'), href: '/compliance/results'}),
-        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: maxBreachesPerFinding}),
+        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {
+          most: maxBreachesPerFinding,
+        }),
         address: withQuery(findingFromResultsPath, {...parseQueryParams(ctx), from: null}),
         tabs: [],
         heads: ['compliance.result.of', 'compliance.result.breachTitle', 'compliance.result.found'],
@@ -152,8 +176,17 @@ function requireDraft({state}: FindingRow): void {
 
 /** Routes that list an engagement's findings, and create, edit and withdraw drafts. */
 export function findingDraftRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: engagementFindingsRoute, view: 'audit/finding/index', page: (ctx) => loadFindings(ctx, deps)})
-  const findingForm = {fields: findingFields, check: validateFindingAmounts, view: 'audit/finding/form', model: buildFindingFormModel}
+  listRoutes(router, deps, {
+    path: engagementFindingsRoute,
+    view: 'audit/finding/index',
+    page: (ctx) => loadFindings(ctx, deps),
+  })
+  const findingForm = {
+    fields: findingFields,
+    check: validateFindingAmounts,
+    view: 'audit/finding/form',
+    model: buildFindingFormModel,
+  }
   formGroup(router, deps, {messages: 'finding'})('new', {
     path: `${engagementFindingsRoute}/new`,
     postTo: engagementFindingsRoute,
@@ -233,7 +266,9 @@ async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, {engagementId, agenc
   const severities = await loadSeverityLevels(db, clock.today())
   return {
     severity: {options: officeValueOptions(severities, severity)},
-    seriousNotedOn: {shownIf: {field: 'severity', is: severities.filter((each) => isHighestSeverity(each, severities))}},
+    seriousNotedOn: {
+      shownIf: {field: 'severity', is: severities.filter((each) => isHighestSeverity(each, severities))},
+    },
     agencyId: {options: agencyOptions(await listAuditableAgencies(db), agencyId)},
     repeatOf: await repeatFindingWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
     papers: options.length > 0 ? {options} : null,

@@ -1,10 +1,15 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, Refusal} from '#lib'
-import {type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawReturnedRequest} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalRouting,
+  submitForApproval,
+  withdrawReturnedRequest,
+} from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {lockOpenEngagement, lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {lockEngagementForTeam, lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {findAvailableReviewMethod} from '../../../fieldwork/programme/review-method.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
@@ -19,21 +24,21 @@ import {validateRepeatCitation} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import type {FindingAmendmentInput} from './edition.fields.ts'
-import {findingEditionLetter, buildFindingEditionLetter} from './edition.letter.ts'
+import {buildFindingEditionLetter, findingEditionLetter} from './edition.letter.ts'
 import {loadEditionReviewParams} from './edition.review.ts'
 import {findingEditionById, findingEditions, listFindingEditions} from './edition.store.ts'
 import {
   diffFindingWording,
-  parseFindingEditionContent,
-  findingEditionMatter,
-  findingEditionSubject,
-  isEditionInForce,
-  isEditionProposed,
-  isEditionPending,
-  lacksLetterNumber,
   editionNeedsGovernor,
   type FindingWording,
   findAmendmentObstacle,
+  findingEditionMatter,
+  findingEditionSubject,
+  isEditionInForce,
+  isEditionPending,
+  isEditionProposed,
+  lacksLetterNumber,
+  parseFindingEditionContent,
   pickFindingWording,
 } from './edition.ts'
 
@@ -56,7 +61,12 @@ async function lockFindingToRevise(tx: Tx, id: string, version: number): Promise
 
 type Proposed = Pick<FindingEditionTable, 'kind' | 'reason' | 'answerDays'>
 
-function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: Partial<FindingWording>): Promise<string> {
+function addEdition(
+  tx: Tx,
+  finding: FindingTable,
+  proposed: Proposed,
+  changes: Partial<FindingWording>,
+): Promise<string> {
   const row = {
     ...proposed,
     findingId: finding.id,
@@ -165,13 +175,21 @@ export async function recordEditionLetterNumber(
   if (signedOn && signedOn > tx.today) throw invalidField('signedOn', 'audit.problem.notYet')
   if (signedOn && signedOn < edition.proposedOn)
     throw invalidField('signedOn', 'engagement.problem.beforeLastStep', {day: edition.proposedOn})
-  await findingEditions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
+  await findingEditions.change(tx, edition, {letter}, 'edition-numbered', {
+    unitId: finding.unitId,
+    ...(reason && {reason}),
+  })
   await archiveIssuedDocument(tx, deps, buildFindingEditionLetter(signedOn), id, {
     on: tx.today,
     reason: reason ?? 'ลงเลขที่หนังสือ',
     isSamePaper: true,
   })
-  await attachSignedOriginal(tx, deps, {kind: findingEditionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: findingEditionLetter.name, subjectId: id, record: findingRecord(finding)},
+    original,
+  )
 }
 
 /** Discards a proposed amendment or withdrawal. The agency never sees it. */
@@ -220,7 +238,11 @@ export async function submitFindingEdition(tx: Tx, deps: Deps, id: string, input
 }
 
 /** Updates an amendment or withdrawal when its approval request ends: approved, rejected, returned or recalled. */
-export async function applyFindingEditionOutcome(tx: Tx, id: string, {state, words: text}: ApprovalResult): Promise<void> {
+export async function applyFindingEditionOutcome(
+  tx: Tx,
+  id: string,
+  {state, words: text}: ApprovalResult,
+): Promise<void> {
   const seen = await findingById(tx.db, (await findingEditionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const locked = {
@@ -272,7 +294,9 @@ function answerDue({engagement, finding, edition}: LockedEdition, today: Day): D
  */
 async function seriousNotedDate(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
-  return isHighestSeverity(severity, await loadSeverityLevels(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
+  return isHighestSeverity(severity, await loadSeverityLevels(tx.db, tx.today))
+    ? (finding.seriousNotedOn ?? tx.today)
+    : null
 }
 
 /**

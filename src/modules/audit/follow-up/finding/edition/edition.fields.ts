@@ -1,6 +1,6 @@
 // The fields for proposing the amendment or withdrawal of an issued finding.
 import {field, type VersionedInput} from '#web'
-import {amountField, repeatField, severityField, findingTitleField} from '../finding.fields.ts'
+import {amountField, findingTitleField, repeatField, severityField} from '../finding.fields.ts'
 import {buildFieldsByName, findingTextParts} from '../finding.ts'
 import {amendableAmounts} from './edition.ts'
 

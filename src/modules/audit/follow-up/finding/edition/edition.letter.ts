@@ -1,7 +1,7 @@
 // The letter that notifies the agency that a finding is amended or withdrawn.
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
-import {loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {buildMemorandumModel, formatOfficePosition, loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {type DocumentTemplate, loadLastEditionModel, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import type {Day} from '#thai'
 import {chiefAuditorName} from '../../../chief-auditor.store.ts'
@@ -12,7 +12,7 @@ import {findingById} from '../finding.store.ts'
 import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
 import {findingEditionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
-import {parseFindingEditionContent, findingEditionPath, lacksLetterNumber} from './edition.ts'
+import {findingEditionPath, lacksLetterNumber, parseFindingEditionContent} from './edition.ts'
 
 /**
  * Loads an amendment or withdrawal with its finding, and the Thai phrases by which documents refer to them. Makes no

@@ -3,7 +3,11 @@ import {decisionStateBadge} from '#services/approvals'
 import {addDays} from '#thai'
 import {type Crumb, callout, fact, type PageReader, pageHead, type ShownForm} from '#web'
 import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
-import {type ReviewParams, findAvailableReviewMethod, listReviewMethodStatuses} from '../../../fieldwork/programme/review-method.ts'
+import {
+  findAvailableReviewMethod,
+  listReviewMethodStatuses,
+  type ReviewParams,
+} from '../../../fieldwork/programme/review-method.ts'
 import type {ApprovalRef} from '../../../paper-refs.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {findingPath} from '../finding.ts'
@@ -11,13 +15,13 @@ import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {describeAmendmentChanges, formatFindingPart} from './edition.text.ts'
 import {
   amendableParts,
-  parseFindingEditionContent,
+  editionNeedsGovernor,
+  findAmendmentObstacle,
   findingEditionPath,
   isEditionInForce,
   isEditionPending,
   lacksLetterNumber,
-  editionNeedsGovernor,
-  findAmendmentObstacle,
+  parseFindingEditionContent,
 } from './edition.ts'
 
 type Locale = Pick<PageReader, 'lang' | 't'>
@@ -125,14 +129,18 @@ export function findingEditionPage(read: FindingEditionPageData, {form, state}: 
     correctLetter: drafts && edition.letter && isEditionInForce(edition, finding) ? `${path}/letter` : null,
     numbering: drafts && lacksLetterNumber(edition, finding) ? `${path}/letter` : null,
     print: edition.state === 'issued' ? `${path}/print` : null,
-    papers: read.papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
+    papers: read.papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionStateBadge(approvalRequest.state, t),
+    })),
   }
 }
 
 function describeAwaitedReviewer({engagement, edition, review: params}: FindingEditionPageData, t: Translate): string {
   if (editionNeedsGovernor(engagement)) return t('edition.waits.governor')
   if (params.byHead) return t('edition.waits.head')
-  if (listReviewMethodStatuses(params).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
+  if (listReviewMethodStatuses(params).some(({way, open}) => way === 'colleague' && open))
+    return t('edition.waits.colleague')
   return t('edition.waits.secondLook', {day: addDays(edition.proposedOn, params.secondLookDays)})
 }
 

@@ -1,7 +1,15 @@
 // The approval request that asks the governor to amend or withdraw a finding of a report that is already decided.
 
 import {orNotFound} from '#lib'
-import {type ApprovalKind, type DocumentBlock, headingBlock, labelledBlocks, createNameFreezer, dutyReliefStake, textBlock} from '#services/approvals'
+import {
+  type ApprovalKind,
+  createNameFreezer,
+  type DocumentBlock,
+  dutyReliefStake,
+  headingBlock,
+  labelledBlocks,
+  textBlock,
+} from '#services/approvals'
 import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
@@ -14,7 +22,13 @@ import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdit
 import {findingEditionLetter, loadEditionForDocument} from './edition.letter.ts'
 import {findingEditionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
-import {parseFindingEditionContent, findingEditionPath, findingEditionSubject, isEditionProposed, pickFindingWording} from './edition.ts'
+import {
+  findingEditionPath,
+  findingEditionSubject,
+  isEditionProposed,
+  parseFindingEditionContent,
+  pickFindingWording,
+} from './edition.ts'
 
 /** Lists all of the governor's orders to the agency, because an order need not name the finding that it concerns. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
@@ -34,7 +48,8 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
 export const archivedEditionLetter: DocumentTemplate = {
   ...findingEditionLetter,
   // Version 0 is safe here, because the version is checked only when an existing number is corrected.
-  recordNumber: (tx, deps, id, numbered) => recordEditionLetterNumber(tx, deps, id, {...numbered, reason: null, version: 0}),
+  recordNumber: (tx, deps, id, numbered) =>
+    recordEditionLetterNumber(tx, deps, id, {...numbered, reason: null, version: 0}),
 }
 
 /**
@@ -70,7 +85,10 @@ export const findingEditionApproval: ApprovalKind = {
     if (!read) return null
     const {finding, act, about} = read
     // Compare with the finding's current values, because an extension may have changed its due date since the proposal.
-    const edition = {...read.edition, content: JSON.stringify({...parseFindingEditionContent(read.edition), was: pickFindingWording(finding)})}
+    const edition = {
+      ...read.edition,
+      content: JSON.stringify({...parseFindingEditionContent(read.edition), was: pickFindingWording(finding)}),
+    }
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = createNameFreezer(names)
     if (!quotesTitle) say(plainTitleKey, '')

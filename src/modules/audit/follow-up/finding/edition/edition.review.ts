@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {listLinkedOfficialIds, listAuditUnitSigners} from '../../../fieldwork/paper/signer.store.ts'
+import {listAuditUnitSigners, listLinkedOfficialIds} from '../../../fieldwork/paper/signer.store.ts'
 import {isReviewer, type ReviewParams} from '../../../fieldwork/programme/review-method.ts'
 import {listImpairments} from '../../../fieldwork/team/impairment.store.ts'
 import type {EngagementTable} from '../../../tables.ts'

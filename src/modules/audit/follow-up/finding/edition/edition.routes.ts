@@ -3,9 +3,18 @@ import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#li
 import {requestDocumentName} from '#services/approvals'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, correctionReason, field, formGroup, parseQueryParams, type Routes, getPageReader, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  getPageReader,
+  parseQueryParams,
+  type Routes,
+  translatorFor,
+} from '#web'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
-import {listApprovalRefs, auditProposalForm} from '../../../paper-refs.ts'
+import {auditProposalForm, listApprovalRefs} from '../../../paper-refs.ts'
 import {officeValueOptions} from '../finding.fields.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {findInspectableFinding} from '../finding.store.ts'
@@ -17,20 +26,20 @@ import type {FindingEditionTable} from '../tables.ts'
 import * as act from './edition.actions.ts'
 import {amendmentFields, editionReasonField} from './edition.fields.ts'
 import {findingEditionLetter} from './edition.letter.ts'
-import {formatFindingEditionName, findingEditionPage} from './edition.page.ts'
+import {findingEditionPage, formatFindingEditionName} from './edition.page.ts'
 import {findingEditionApproval} from './edition.paper.ts'
 import {loadEditionReviewParams} from './edition.review.ts'
 import {findingEditionById, listFindingEditions} from './edition.store.ts'
 import {
-  parseFindingEditionContent,
+  editionNeedsGovernor,
+  findAmendmentObstacle,
   findingEditionMatter,
   findingEditionPath,
   findingEditionSubject,
   isEditionInForce,
-  isEditionProposed,
   isEditionPending,
-  editionNeedsGovernor,
-  findAmendmentObstacle,
+  isEditionProposed,
+  parseFindingEditionContent,
 } from './edition.ts'
 
 const editionRoute = findingEditionPath(':id')
@@ -93,8 +102,10 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${editionRoute}/proposal`,
     ...openTo('propose', isEditionProposed),
-    ...auditProposalForm(findingEditionApproval, requestDocumentName(findingEditionMatter), ({edition}: LoadedEdition, t) =>
-      formatFindingEditionName(edition, t),
+    ...auditProposalForm(
+      findingEditionApproval,
+      requestDocumentName(findingEditionMatter),
+      ({edition}: LoadedEdition, t) => formatFindingEditionName(edition, t),
     ),
     run: (tx, {edition}, input) => act.submitFindingEdition(tx, deps, edition.id, input),
     flash: 'edition.said.sentUp',
@@ -118,10 +129,15 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     version: ({edition}) => edition.version,
     page: ({id, edition}, t) => ({
       verb: t('edition.numbering.title'),
-      callout: edition.letter ? null : draftCallout(t, findingEditionLetter.name, id, `${findingEditionPath(id)}/print`),
+      callout: edition.letter
+        ? null
+        : draftCallout(t, findingEditionLetter.name, id, `${findingEditionPath(id)}/print`),
     }),
     questions: ({id, edition}, {letter, signedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {kind: findingEditionLetter.name, subjectId: id}),
+      duplicateNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {
+        kind: findingEditionLetter.name,
+        subjectId: id,
+      }),
     run: (tx, {edition}, input, {version}) => act.recordEditionLetterNumber(tx, deps, edition.id, {...input, version}),
     flash: 'edition.said.numbered',
   })
@@ -138,7 +154,8 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
     async requireOpen(finding: FindingWithEngagement) {
       const why = findAmendmentObstacle(finding, finding.engagement)
       if (why) throw new Refusal('conflict', why)
-      if ((await listFindingEditions(deps.db, finding.id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
+      if ((await listFindingEditions(deps.db, finding.id)).some(isEditionPending))
+        throw conflict('edition.problem.waiting')
     },
     version: ({version}: FindingWithEngagement) => version,
     page: ({engagement}: FindingWithEngagement, t: Translate) => ({

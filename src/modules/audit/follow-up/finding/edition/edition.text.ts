@@ -6,7 +6,13 @@ import {formatBaht, formatDay, type Lang, typedBlocks} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
-import {type AmendablePart, amendableParts, parseFindingEditionContent, findingEditionPath, type FindingWording} from './edition.ts'
+import {
+  type AmendablePart,
+  amendableParts,
+  type FindingWording,
+  findingEditionPath,
+  parseFindingEditionContent,
+} from './edition.ts'
 
 export function formatFindingPart(wording: FindingWording, part: AmendablePart, lang: Lang): string | null {
   // The field is missing in versions that were stored before the field was introduced.
@@ -50,7 +56,9 @@ export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => 
  * finding had already been reported to the governor as serious.
  */
 const disclosureBlocks = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
-  ...(way === 'second-look' ? [textBlock('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
+  ...(way === 'second-look'
+    ? [textBlock('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')]
+    : []),
   ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
     ? [textBlock(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
     : []),

@@ -1,7 +1,7 @@
 // A further edition of an issued finding: an amendment or its withdrawal, with the reason.
 import {type AcceptedBy, frozenJsonReader, type Message} from '#lib'
 import type {EngagementTable} from '../../../tables.ts'
-import {findingsPath, displayedFindingParts} from '../finding.ts'
+import {displayedFindingParts, findingsPath} from '../finding.ts'
 import {isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {editionContentSchema} from './edition-content.schema.ts'
@@ -16,7 +16,14 @@ export const amendableAmounts = ['damage', 'wronglyPaid', 'toReturn'] as const
 /**
  * The fields that an amendment can change, in display order. Their labels have the message keys `finding.field.<part>`.
  */
-export const amendableParts = ['title', 'severity', ...displayedFindingParts, 'owner', 'dueOn', ...amendableAmounts] as const
+export const amendableParts = [
+  'title',
+  'severity',
+  ...displayedFindingParts,
+  'owner',
+  'dueOn',
+  ...amendableAmounts,
+] as const
 
 export type AmendablePart = (typeof amendableParts)[number]
 export type FindingWording = Pick<FindingTable, AmendablePart>
@@ -27,7 +34,8 @@ export type FindingEditionContent = {was: FindingWording; changes: Partial<Findi
 type ReadEditionContent = (json: string) => AcceptedBy<typeof editionContentSchema, FindingEditionContent>
 export const readEditionContent = frozenJsonReader('edition content', editionContentSchema) as ReadEditionContent
 
-export const parseFindingEditionContent = ({content}: Pick<FindingEditionTable, 'content'>): FindingEditionContent => readEditionContent(content)
+export const parseFindingEditionContent = ({content}: Pick<FindingEditionTable, 'content'>): FindingEditionContent =>
+  readEditionContent(content)
 
 export const pickFindingWording = (finding: FindingWording): FindingWording =>
   Object.fromEntries(amendableParts.map((part) => [part, finding[part]])) as FindingWording

@@ -1,13 +1,20 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
+import {
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  labelledBlocks,
+  numericCell,
+  textBlock,
+} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
-import {type TortTotals, listFindingDebts} from '../balance.ts'
+import {listFindingDebts, type TortTotals} from '../balance.ts'
 import {findingProgressBadge} from '../board/board.page.ts'
-import {tortBlocks, findingDebtBlocks} from '../finding.paper.ts'
+import {findingDebtBlocks, tortBlocks} from '../finding.paper.ts'
 import {awaitsCorrectiveAction, awaitsVerification, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {describeBalances, type PeriodBalances} from '../opening-balance.ts'
 import {formatFindingSource} from '../others/others.paper.ts'
@@ -40,7 +47,11 @@ const defaultWording = `
   จึงเรียนมาเพื่อโปรดทราบ {คำขอให้เร่งรัด}`
 
 /** Builds the follow-up report: the counts, the findings by agency with their progress, and the amounts. */
-export function buildFollowUpReport(all: readonly ReportedFinding[], withdrawn: readonly WithdrawnFinding[], of: ReportScope) {
+export function buildFollowUpReport(
+  all: readonly ReportedFinding[],
+  withdrawn: readonly WithdrawnFinding[],
+  of: ReportScope,
+) {
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFindingInFollowUp)
   const late = open.filter((row) => isLate(row, of.day))
@@ -80,11 +91,12 @@ export function buildFollowUpReport(all: readonly ReportedFinding[], withdrawn: 
         ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
       ],
       ผลการติดตามรายข้อ: [
-        ...[...Map.groupBy(rows.slice(0, maxReportedFindings), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
-          headingBlock(agency),
-          ...progressBlocks(own, of),
-        ]),
-        ...(rows.length > maxReportedFindings ? [textBlock(`รายงานนี้แสดง ${maxReportedFindings} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
+        ...[...Map.groupBy(rows.slice(0, maxReportedFindings), ({agencyName}) => agencyName)].flatMap(
+          ([agency, own]) => [headingBlock(agency), ...progressBlocks(own, of)],
+        ),
+        ...(rows.length > maxReportedFindings
+          ? [textBlock(`รายงานนี้แสดง ${maxReportedFindings} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)]
+          : []),
         ...withdrawnBlocks(withdrawn),
       ],
     },
@@ -100,9 +112,16 @@ export function buildFollowUpReport(all: readonly ReportedFinding[], withdrawn: 
 function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
   if (repaid.length === 0) return []
   const head = [documentCell('ข้อตรวจพบ'), documentCell('หน่วยรับตรวจ'), numericCell('บาท')]
-  const rows = repaid.map((row) => [documentCell(row.title), documentCell(row.agencyName), numericCell(formatBaht(row.repaidInPeriod))])
+  const rows = repaid.map((row) => [
+    documentCell(row.title),
+    documentCell(row.agencyName),
+    numericCell(formatBaht(row.repaidInPeriod)),
+  ])
   const total = numericCell(formatBaht(repaid.reduce((sum, row) => sum + row.repaidInPeriod, 0)))
-  return [headingBlock('เงินที่ได้คืนในช่วงนี้'), {kind: 'table', head, rows: [...rows, [documentCell('รวมได้คืนในช่วงนี้'), documentCell(''), total]]}]
+  return [
+    headingBlock('เงินที่ได้คืนในช่วงนี้'),
+    {kind: 'table', head, rows: [...rows, [documentCell('รวมได้คืนในช่วงนี้'), documentCell(''), total]]},
+  ]
 }
 
 /**
@@ -121,7 +140,17 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
     numericCell(row.percent === null ? '-' : String(row.percent)),
   ])
   return [
-    {kind: 'table', head: [numericCell('ที่'), documentCell('ข้อตรวจพบ'), documentCell('กำหนด'), documentCell('สถานะ'), numericCell('ร้อยละ')], rows},
+    {
+      kind: 'table',
+      head: [
+        numericCell('ที่'),
+        documentCell('ข้อตรวจพบ'),
+        documentCell('กำหนด'),
+        documentCell('สถานะ'),
+        numericCell('ร้อยละ'),
+      ],
+      rows,
+    },
     ...findings.flatMap((row, at) => [
       headingBlock(`${numberOf(row, at)}. ${row.title}`),
       ...labelledBlocks('ข้อเสนอแนะ', row.recommendation),

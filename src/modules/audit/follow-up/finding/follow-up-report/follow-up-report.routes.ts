@@ -2,7 +2,17 @@ import type {Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
 import {showIssuedDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, field, formModel, pageHead, parseFields, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {
+  type Ctx,
+  field,
+  formModel,
+  getPageReader,
+  pageHead,
+  parseFields,
+  parseQueryParams,
+  type Routes,
+  show,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'

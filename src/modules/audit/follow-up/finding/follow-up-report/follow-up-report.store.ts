@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
-import {balanceColumns, tortRecoveredSql, returnedAtIssue} from '../finding.store.ts'
+import {balanceColumns, returnedAtIssue, tortRecoveredSql} from '../finding.store.ts'
 import {followUpNotWithdrawn} from '../follow-up/follow-up.store.ts'
 import {openFindingStates, setsDueDay} from '../follow-up/follow-up.ts'
 import {listSourceReplies} from '../others/others.store.ts'
@@ -53,7 +53,11 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
       ),
     )
     .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
-    .select([...balanceColumns(day), tortRecoveredSql(dayBeforePeriod).as('recoveredBefore'), returnedAtIssue.as('atIssue')])
+    .select([
+      ...balanceColumns(day),
+      tortRecoveredSql(dayBeforePeriod).as('recoveredBefore'),
+      returnedAtIssue.as('atIssue'),
+    ])
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
   if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
@@ -73,7 +77,9 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
-  const laterReplies = (await listSourceReplies(db, ofOthers)).filter((it) => it.sentOn > day && it.withdrawnReason === null)
+  const laterReplies = (await listSourceReplies(db, ofOthers)).filter(
+    (it) => it.sentOn > day && it.withdrawnReason === null,
+  )
   return rows.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
     const past = steps.filter(({onDay}) => onDay <= day)

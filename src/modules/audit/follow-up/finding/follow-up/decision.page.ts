@@ -4,8 +4,8 @@ import {pluckIds} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {fact, type PageReader} from '#web'
-import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
-import {type FollowUpFindingRow, listFindingResponses, listEffectiveFollowUps} from './follow-up.store.ts'
+import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
+import {type FollowUpFindingRow, listEffectiveFollowUps, listFindingResponses} from './follow-up.store.ts'
 import {progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
 type Reader = Pick<PageReader, 'lang' | 't'>

@@ -7,24 +7,30 @@ import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {unlinkedAccountRefusal} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
 import {assertWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
-import {listBarringImpairments, assertNotBarredFromFinding} from '../bars.ts'
+import {assertNotBarredFromFinding, listBarringImpairments} from '../barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import {isEditionPending} from '../edition/edition.ts'
 import {findings, lockEngagementFindings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import type {ExtensionDecision, FollowUpInput, Verification} from './follow-up.fields.ts'
-import {type FollowUpFindingRow, findPermittedFinding, followUps, listFindingFollowUps, hasAgencyEvidence} from './follow-up.store.ts'
+import {
+  type FollowUpFindingRow,
+  findPermittedFinding,
+  followUps,
+  hasAgencyEvidence,
+  listFindingFollowUps,
+} from './follow-up.store.ts'
 import {
   agencyFindingSubject,
-  verificationFilesSubject,
+  awaitingResponseMessage,
   earliestKnownDate,
+  findLatestSettingSteps,
   isFindingInFollowUp,
   isOrderStep,
-  wouldRemoveLateness,
-  awaitingResponseMessage,
   restartsWork,
-  findLatestSettingSteps,
+  verificationFilesSubject,
+  wouldRemoveLateness,
 } from './follow-up.ts'
 
 type LockedFinding = FindingTable & Pick<FollowUpFindingRow, 'responseDueOn' | 'recovered'>
@@ -102,7 +108,8 @@ const latest = (one: Day | null, other: Day): Day => (one !== null && one > othe
  * Returns the change from 'responded' to 'in-progress', because any step after the response means that corrective
  * action has begun.
  */
-const inProgressChange = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
+const inProgressChange = ({state}: FindingTable): Partial<FindingTable> =>
+  state === 'responded' ? {state: 'in-progress'} : {}
 
 /**
  * Returns the change to a finding's repaid total. A total entered late for an earlier date does not replace a newer
@@ -111,7 +118,9 @@ const inProgressChange = ({state}: FindingTable): Partial<FindingTable> => (stat
 async function repaidTotalChange(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
   if (returned === null) return {}
   assertWithinDebt(finding, returned)
-  return (findLatestSettingSteps(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
+  return (findLatestSettingSteps(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') > onDay
+    ? {}
+    : {returned}
 }
 
 /** Moves an engagement's findings from 'responded' to 'in-progress' after the governor's decision on the report. */

@@ -22,7 +22,9 @@ export const followUpFields = {
   words: followUpTextField('follow-ups', 8000),
   returned,
 }
-export type FollowUpInput = Omit<VersionedInput<typeof followUpFields>, 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
+export type FollowUpInput = Omit<VersionedInput<typeof followUpFields>, 'roundCountsFrom'> & {
+  roundCountsFrom?: Day | null
+}
 
 export const extensionFields = {
   outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),

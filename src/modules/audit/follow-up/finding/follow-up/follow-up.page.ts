@@ -1,24 +1,29 @@
 import {type Action, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import type {Message} from '#lib'
-import {listFileViewsByRecord, type FileView} from '#services/files'
+import {type FileView, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {fact, type PageReader, type Panel} from '#web'
 import {buildResponseView} from '../answer/answer.page.ts'
-import {responseFilesSubject, isResponseConfirmed, canReplyToResponse} from '../answer/answer.ts'
+import {canReplyToResponse, isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {owesAfterClosure} from '../balance.ts'
 import {describeFindingDeadline, findingProgressBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
-import {type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, listFindingResponses} from './follow-up.store.ts'
 import {
-  progressFilesSubject,
-  verificationFilesSubject,
+  type FollowUpFindingRow,
+  findPermittedFinding,
+  listFindingFollowUps,
+  listFindingResponses,
+} from './follow-up.store.ts'
+import {
+  awaitingResponseMessage,
   awaitsVerification,
+  followUpWithdrawalPermissions,
+  isCorrectiveActionUnderWay,
   isFindingInFollowUp,
   isOrderStep,
-  isCorrectiveActionUnderWay,
-  awaitingResponseMessage,
-  followUpWithdrawalPermissions,
+  progressFilesSubject,
+  verificationFilesSubject,
 } from './follow-up.ts'
 
 export const followUpView = 'audit/follow-up/_panel'
@@ -47,7 +52,8 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const response = confirmed.at(-1)
   const fromAgency = [...confirmed, ...steps.filter(({kind}) => kind === 'progress')]
   const goesOn = open && finding.engagementState !== 'cancelled'
-  const replies = response && linkTo('follow-up', 'reply', goesOn && canReplyToResponse(response, finding.reportSubmittedOn))
+  const replies =
+    response && linkTo('follow-up', 'reply', goesOn && canReplyToResponse(response, finding.reportSubmittedOn))
   const extensionRequest =
     finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {

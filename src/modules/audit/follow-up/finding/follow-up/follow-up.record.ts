@@ -8,7 +8,7 @@ import {findings} from '../finding.store.ts'
 import {visibleSourceReplyIds} from '../others/others.store.ts'
 import {sourceReplyFileSubject} from '../others/others.ts'
 import {answerableFindingIds, followUpIds} from './follow-up.store.ts'
-import {progressFilesSubject, agencyFindingSubject, verificationFilesSubject} from './follow-up.ts'
+import {agencyFindingSubject, progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
 /**
  * The record types of the follow-up, and who may read each. An agency's progress files are open to the agency and the

@@ -6,12 +6,12 @@ import {
   correctionReason,
   field,
   formGroup,
+  getPageReader,
   idParam,
   loadById,
   loadEntry,
   type PageReader,
   type Routes,
-  getPageReader,
   type ShownForm,
   withdrawalForm,
 } from '#web'
@@ -40,7 +40,13 @@ import {
   unreturnedReasonWidget,
   verificationFields,
 } from './follow-up.fields.ts'
-import {type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, hasAgencyEvidence, listEffectiveFollowUps} from './follow-up.store.ts'
+import {
+  type FollowUpFindingRow,
+  findPermittedFinding,
+  hasAgencyEvidence,
+  listEffectiveFollowUps,
+  listFindingFollowUps,
+} from './follow-up.store.ts'
 import {awaitingResponseMessage, findLatestSettingSteps, followUpWithdrawalPermissions} from './follow-up.ts'
 import {filesFromAgency, followUpWithdrawal, removeAgencyFiles} from './withdrawal.actions.ts'
 
@@ -177,7 +183,9 @@ function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
       return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
     },
     async suggest({id, entry}) {
-      const earlier = findLatestSettingSteps((await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id))
+      const earlier = findLatestSettingSteps(
+        (await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id),
+      )
       return {
         returned: earlier.returned?.returned ?? entry.wasReturned,
         dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,

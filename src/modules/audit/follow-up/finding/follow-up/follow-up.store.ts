@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
-import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
+import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {balanceColumns} from '../finding.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {progressFilesSubject} from './follow-up.ts'
@@ -76,9 +76,16 @@ export const followUpNotWithdrawn = sql<boolean>`not exists (select 1 from follo
 
 /** The history of a finding, the oldest step first. */
 export const listFindingFollowUps = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
-  db.selectFrom('followUp').selectAll().where(followUpNotWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
+  db
+    .selectFrom('followUp')
+    .selectAll()
+    .where(followUpNotWithdrawn)
+    .where('findingId', '=', findingId)
+    .orderBy('id')
+    .execute()
 
-export const listEffectiveFollowUps = async (db: Reader, id: string) => withoutWithdrawals(await listFindingFollowUps(db, id))
+export const listEffectiveFollowUps = async (db: Reader, id: string) =>
+  withoutWithdrawals(await listFindingFollowUps(db, id))
 
 /**
  * Removes withdrawal entries from a list of follow-up steps. A 'progress-withdrawn' entry also removes the last

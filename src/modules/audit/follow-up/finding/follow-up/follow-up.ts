@@ -61,7 +61,11 @@ export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.f
  * Whether recording a completion on `day` would make a late finding count as on time. For a demand of the Auditor
  * General any earlier date counts, because its rule has a second, later limit.
  */
-export function wouldRemoveLateness({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
+export function wouldRemoveLateness(
+  {dueOn, doneReportedOn, verifiedOn, source}: FindingTable,
+  day: Day,
+  today: Day,
+): boolean {
   const was = earliestKnownDate(doneReportedOn, verifiedOn) ?? today
   return dueOn !== null && dueOn < was && (source === 'auditor-general' ? day < was : day <= dueOn)
 }

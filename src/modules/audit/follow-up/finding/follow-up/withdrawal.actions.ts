@@ -2,19 +2,32 @@
 // files that were attached by mistake.
 
 import type {Reader, Tx} from '#core'
-import {conflict, pluckIds, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, pluckIds} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import type {Day} from '#thai'
 import {assertNotEvidence} from '../../../fieldwork/paper/evidence.store.ts'
 import type {WrongFilesInput} from '../../../wrong-files-form.ts'
-import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
+import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {assertWithinDebt} from '../balance.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {assertUnbiased, lockFindingForFollowUp} from './follow-up.actions.ts'
-import {followUps, listFindingFollowUps, hasAgencyEvidence, listFindingResponses, listEffectiveFollowUps} from './follow-up.store.ts'
-import {progressFilesSubject, verificationFilesSubject, deriveCompletionDates, isFindingInFollowUp, findLatestSettingSteps, followUpWithdrawalPermissions} from './follow-up.ts'
+import {
+  followUps,
+  hasAgencyEvidence,
+  listEffectiveFollowUps,
+  listFindingFollowUps,
+  listFindingResponses,
+} from './follow-up.store.ts'
+import {
+  deriveCompletionDates,
+  findLatestSettingSteps,
+  followUpWithdrawalPermissions,
+  isFindingInFollowUp,
+  progressFilesSubject,
+  verificationFilesSubject,
+} from './follow-up.ts'
 
 type Steps = readonly FollowUpTable[]
 
@@ -89,7 +102,11 @@ export const followUpWithdrawal = followUps.withdrawal({
  * still internal to the agency.
  */
 export const filesFromAgency = async (db: Reader, id: string) => [
-  ...(await filesOfRecords(db, responseFilesSubject, pluckIds((await listFindingResponses(db, id)).filter(isResponseConfirmed)))),
+  ...(await filesOfRecords(
+    db,
+    responseFilesSubject,
+    pluckIds((await listFindingResponses(db, id)).filter(isResponseConfirmed)),
+  )),
   ...(await filesOfRecords(db, progressFilesSubject, pluckIds(await listFindingFollowUps(db, id)))),
 ]
 

@@ -5,15 +5,15 @@ import type {Upload} from '#web'
 import {problemAt} from '#web/fields'
 import {agenciesById} from '../../../agencies.ts'
 import {auditUnits} from '../../../planning/auditor/auditor.store.ts'
-import {assertNotBarredFromFinding} from '../bars.ts'
+import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {findings} from '../finding.store.ts'
 import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/follow-up.actions.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {nextReplyDueDate} from './demand.ts'
-import type {ExternalFindingInput, ExternalFindingCorrection, SourceReplyInput} from './others.fields.ts'
-import {listFindingsOfSameLetter, sourceReplies, listSourceReplies, findVisibleAuditableArea} from './others.store.ts'
+import type {ExternalFindingCorrection, ExternalFindingInput, SourceReplyInput} from './others.fields.ts'
+import {findVisibleAuditableArea, listFindingsOfSameLetter, listSourceReplies, sourceReplies} from './others.store.ts'
 import {findLastSourceReply, sourceReplyFileSubject, validateSourceReplyDates} from './others.ts'
 
 /**
@@ -43,7 +43,11 @@ export async function registerExternalFinding(
  * Validates another body's finding against stored data. An unchanged severity or agency is accepted even if it is no
  * longer in use.
  */
-async function validateExternalFinding(tx: Tx, input: ExternalFindingInput, current: FindingTable | null): Promise<Problem[]> {
+async function validateExternalFinding(
+  tx: Tx,
+  input: ExternalFindingInput,
+  current: FindingTable | null,
+): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   const agencies = await agenciesById(tx.db)
@@ -57,7 +61,8 @@ async function validateExternalFinding(tx: Tx, input: ExternalFindingInput, curr
   if (input.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
   if (subject && agency && agencies.get(subject.agencyId)?.officeId !== agency.officeId)
     wrong('auditableId', 'others.problem.otherAgency')
-  const known = input.severity === current?.severity || (await loadSeverityLevels(tx.db, tx.today)).includes(input.severity)
+  const known =
+    input.severity === current?.severity || (await loadSeverityLevels(tx.db, tx.today)).includes(input.severity)
   if (!known) wrong('severity', 'form.choiceUnknown')
   return problems
 }
@@ -77,7 +82,10 @@ export async function correctExternalFinding(
   const row = await lockFindingForFollowUp(tx, id, 'draft', version)
   if (row.engagementId !== null) throw notFound()
   assertFindingInFollowUp(row)
-  const problems = [...(await validateExternalFinding(tx, input, row)), ...(await validateAgainstHistory(tx, row, input))]
+  const problems = [
+    ...(await validateExternalFinding(tx, input, row)),
+    ...(await validateAgainstHistory(tx, row, input)),
+  ]
   if (problems.length > 0) throw invalid(problems)
   if (!hasChangedFields(row, input)) throw conflict('followUp.problem.nothingCorrected')
   const amount = Math.max(...(['toReturn', 'damage'] as const).map((part) => (row[part] ?? 0) - (input[part] ?? 0)))

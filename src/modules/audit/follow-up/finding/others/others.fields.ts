@@ -72,4 +72,6 @@ export const sourceReplyFields = {
   nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),
 }
-export type SourceReplyInput = Omit<VersionedInput<typeof sourceReplyFields>, 'files' | 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
+export type SourceReplyInput = Omit<VersionedInput<typeof sourceReplyFields>, 'files' | 'roundCountsFrom'> & {
+  roundCountsFrom?: Day | null
+}

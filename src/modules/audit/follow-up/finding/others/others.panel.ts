@@ -8,8 +8,14 @@ import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {SourceReplyTable} from '../tables.ts'
-import {listFindingsOfSameLetter, listSourceReplies, findVisibleAuditableArea} from './others.store.ts'
-import {isAuditorGeneralDemand, findLastSourceReply, externalFindingsPath, sourceReplyFileSubject, sourceReplyBadge} from './others.ts'
+import {findVisibleAuditableArea, listFindingsOfSameLetter, listSourceReplies} from './others.store.ts'
+import {
+  externalFindingsPath,
+  findLastSourceReply,
+  isAuditorGeneralDemand,
+  sourceReplyBadge,
+  sourceReplyFileSubject,
+} from './others.ts'
 
 export const sourceLetterPanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
   const {db, clock} = deps

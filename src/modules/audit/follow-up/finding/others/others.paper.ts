@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, headingBlock} from '#services/approvals'
 import {typedBlocks} from '#thai'
-import {longDay, findingAmountBlocks} from '../finding.paper.ts'
+import {findingAmountBlocks, longDay} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {findingTextParts} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'

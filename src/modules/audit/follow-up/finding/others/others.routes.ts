@@ -16,10 +16,26 @@ import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {resolveDemandDueDates} from './demand.ts'
-import {correctExternalFinding, recordSourceReply, registerExternalFinding, sourceReplyWithdrawal} from './others.actions.ts'
-import {validateExternalFindingDates, externalFindingCorrectionFields, externalFindingFields, ownSourceField, sourceReplyFields} from './others.fields.ts'
-import {listFindingsOfSameLetter, listSourceReplies, findVisibleAuditableArea, listAuditableAreasSince} from './others.store.ts'
-import {findLastSourceReply, externalFindingsPath, validateSourceReplyDates} from './others.ts'
+import {
+  correctExternalFinding,
+  recordSourceReply,
+  registerExternalFinding,
+  sourceReplyWithdrawal,
+} from './others.actions.ts'
+import {
+  externalFindingCorrectionFields,
+  externalFindingFields,
+  ownSourceField,
+  sourceReplyFields,
+  validateExternalFindingDates,
+} from './others.fields.ts'
+import {
+  findVisibleAuditableArea,
+  listAuditableAreasSince,
+  listFindingsOfSameLetter,
+  listSourceReplies,
+} from './others.store.ts'
+import {externalFindingsPath, findLastSourceReply, validateSourceReplyDates} from './others.ts'
 
 const findingRoute = findingPath(':id')
 
@@ -43,7 +59,12 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
       },
       check: validateExternalFindingDates,
       run: async (tx, {unitId}, {files, ...input}) =>
-        registerExternalFinding(tx, unitId, {...input, ...(await resolveDemandDueDates(deps, tx.db, input, null))}, files),
+        registerExternalFinding(
+          tx,
+          unitId,
+          {...input, ...(await resolveDemandDueDates(deps, tx.db, input, null))},
+          files,
+        ),
       redirect: findingPath,
       flash: 'followUp.said.registered',
       created: true,
@@ -101,7 +122,9 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     },
     async suggest(row, ctx) {
       return {
-        also: (await listFindingsOfSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id),
+        also: (await listFindingsOfSameLetter(deps.db, row))
+          .filter(({replyDueOn}) => replyDueOn !== null)
+          .map(({id}) => id),
         ...suggestLinkedRound(await readFindingRounds(deps, row, 'demandReport'), ctx),
       }
     },

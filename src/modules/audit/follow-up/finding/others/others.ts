@@ -29,7 +29,11 @@ export const isAuditorGeneralDemand = ({source}: Pick<FindingTable, 'source'>): 
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 
-export function validateSourceReplyDates({sentOn, nextDueOn}: ReplyDays, {issuedOn}: FindingTable, today: Day): Problem[] {
+export function validateSourceReplyDates(
+  {sentOn, nextDueOn}: ReplyDays,
+  {issuedOn}: FindingTable,
+  today: Day,
+): Problem[] {
   if (sentOn === undefined) return []
   return [
     ...(sentOn > today ? [problemAt('sentOn', 'audit.problem.notYet')] : []),

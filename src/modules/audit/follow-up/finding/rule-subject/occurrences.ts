@@ -51,7 +51,11 @@ export function demandReportOccurrences(
   const acts = replies
     .filter(({withdrawnReason}) => withdrawnReason === null)
     .map(({id, sentOn, roundCountsFrom}) => ({id, day: sentOn, roundCountsFrom}))
-  return intervalsWhileOpen(steps, {...timing, startsOn: isAuditorGeneralDemand(finding) ? finding.receivedOn : null, acts})
+  return intervalsWhileOpen(steps, {
+    ...timing,
+    startsOn: isAuditorGeneralDemand(finding) ? finding.receivedOn : null,
+    acts,
+  })
 }
 
 /**
@@ -60,7 +64,8 @@ export function demandReportOccurrences(
  */
 function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []
-  const datesOf = (kind: StoredFollowUpStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
+  const datesOf = (kind: StoredFollowUpStep['kind']) =>
+    steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
   const closures = datesOf('closed')
   const occurrences = [duty.startsOn, ...datesOf('reopened')].flatMap((startsOn, index) =>
     intervalOccurrences({

@@ -2,22 +2,26 @@
 // the agency sends by letter.
 
 import {can} from '#core'
-import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {roundFormPath} from '#modules/compliance'
 import {findSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../../paper-entry-form.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
-import {findingEditionPath, findingEditionSubject, isEditionPending, findAmendmentObstacle} from '../edition/edition.ts'
+import {findAmendmentObstacle, findingEditionPath, findingEditionSubject, isEditionPending} from '../edition/edition.ts'
 import {findingPath} from '../finding.ts'
 import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow-up.store.ts'
-import {isFindingInFollowUp, awaitingResponseMessage} from '../follow-up/follow-up.ts'
+import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {listSourceReplies} from '../others/others.store.ts'
 import {findLastSourceReply} from '../others/others.ts'
 import {findingRules} from './occurrences.ts'
 import {readFindingRounds} from './rule-subject.rounds.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
-export async function findingResolvingForm(id: string, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+export async function findingResolvingForm(
+  id: string,
+  _fact: string,
+  context: ResolvingFormContext,
+): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
   const finding = await findPermittedFinding(deps.db, caller.ability, 'inspect', id)

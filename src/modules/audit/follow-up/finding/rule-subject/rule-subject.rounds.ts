@@ -1,7 +1,7 @@
 // Reads the rounds of a finding's recurring duty (follow-ups, or reports to the Auditor General) for forms and links.
 // The rounds have the same numbers as in the compliance results.
 import type {Deps} from '#core'
-import {loadRecordStartDates, loadRuleDeadlines, type DutyRound} from '#modules/compliance'
+import {type DutyRound, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import type {Day} from '#thai'
 import {listSourceReplies} from '../others/others.store.ts'
 import type {FindingTable} from '../tables.ts'

@@ -1,10 +1,10 @@
 // Loads the facts about findings that the compliance rules check, with a constant number of queries per batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type RecordBatch, type Database, inBatches, type Reader, readInBatches} from '#core'
+import {type Database, inBatches, type Reader, type RecordBatch, readInBatches} from '#core'
 import type {Day} from '#thai'
 import {followUpNotWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
-import {type Completion, deriveCompletionDates, setsDueDay, cancelsReportedCompletion} from '../follow-up/follow-up.ts'
+import {type Completion, cancelsReportedCompletion, deriveCompletionDates, setsDueDay} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /**
@@ -57,7 +57,8 @@ export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly strin
       .where(followUpNotWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
-  const byDay = (steps: StoredFollowUpStep[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
+  const byDay = (steps: StoredFollowUpStep[]) =>
+    withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
   return new Map([...Map.groupBy(rows, ({findingId}) => findingId)].map(([id, steps]) => [id, byDay(steps)]))
 }
 
@@ -81,7 +82,12 @@ type FollowUpStatus = {
 }
 
 /** Returns a finding's current due date, last follow-up date and closure status. */
-export const currentFindingStatus = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}: FindingFacts): FollowUpStatus => ({
+export const currentFindingStatus = ({
+  dueOn,
+  lastFollowedUpOn,
+  closedOn,
+  closureVerified,
+}: FindingFacts): FollowUpStatus => ({
   dueOn,
   lastFollowedUpOn,
   closedOn,
@@ -92,7 +98,11 @@ export const currentFindingStatus = ({dueOn, lastFollowedUpOn, closedOn, closure
  * Reconstructs a finding's status on a past date from its follow-up steps. `dueOn` is undefined if a later step
  * replaced the due date without storing the old one.
  */
-export function findingStatusOnDate(now: FollowUpColumns, followUps: readonly FollowUpFacts[], day: Day): FollowUpStatus {
+export function findingStatusOnDate(
+  now: FollowUpColumns,
+  followUps: readonly FollowUpFacts[],
+  day: Day,
+): FollowUpStatus {
   const then = followUps.filter(({onDay}) => onDay <= day)
   const lastFollowUp = then.findLast(isFollowUp)
   const turns = followUps.filter(({kind}) => kind === 'closed' || kind === 'reopened')
@@ -101,7 +111,8 @@ export function findingStatusOnDate(now: FollowUpColumns, followUps: readonly Fo
   return {
     dueOn: dueDateAsOf(now, followUps, day),
     lastFollowedUpOn:
-      lastFollowUp?.onDay ?? (now.lastFollowedUpOn !== null && now.lastFollowedUpOn <= day ? now.lastFollowedUpOn : null),
+      lastFollowUp?.onDay ??
+      (now.lastFollowedUpOn !== null && now.lastFollowedUpOn <= day ? now.lastFollowedUpOn : null),
     closedOn: closed,
     closureVerified: closed !== null && (closed === now.closedOn ? now.closureVerified === 1 : isVerified(then)),
   }

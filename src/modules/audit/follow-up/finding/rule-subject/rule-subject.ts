@@ -3,7 +3,7 @@ import {pluckIds} from '#lib'
 import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import {type Completion, earliestKnownDate} from '../follow-up/follow-up.ts'
 import {listSourceReplies} from '../others/others.store.ts'
-import {isAuditorGeneralDemand, findLastSourceReply} from '../others/others.ts'
+import {findLastSourceReply, isAuditorGeneralDemand} from '../others/others.ts'
 import {
   demandReportOccurrences,
   findingRules,
@@ -13,13 +13,13 @@ import {
 } from './occurrences.ts'
 import {findingResolvingForm} from './resolving-forms.ts'
 import {
-  findingCompletionOnDate,
-  type FindingFacts,
-  loadFindingFacts,
-  listFollowUpAndReplyDates,
-  loadFollowUpStepsByFinding,
   currentFindingStatus,
+  type FindingFacts,
+  findingCompletionOnDate,
   findingStatusOnDate,
+  listFollowUpAndReplyDates,
+  loadFindingFacts,
+  loadFollowUpStepsByFinding,
 } from './rule-subject.store.ts'
 
 const auditFinding: Subject = {

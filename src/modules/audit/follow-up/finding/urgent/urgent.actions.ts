@@ -4,7 +4,7 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
-import {findings, findInspectableFinding} from '../finding.store.ts'
+import {findInspectableFinding, findings} from '../finding.store.ts'
 import {findingRecord} from '../finding-authorship.ts'
 import {urgentLetterTemplate} from './urgent.paper.ts'
 
@@ -46,5 +46,10 @@ export async function recordUrgentReport(
       reason: reason ?? null,
       isSamePaper: Boolean(reason),
     })
-  await attachSignedOriginal(tx, deps, {kind: urgentLetterTemplate.name, subjectId: id, record: findingRecord(row)}, original)
+  await attachSignedOriginal(
+    tx,
+    deps,
+    {kind: urgentLetterTemplate.name, subjectId: id, record: findingRecord(row)},
+    original,
+  )
 }

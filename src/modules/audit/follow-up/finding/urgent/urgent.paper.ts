@@ -2,7 +2,7 @@ import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#ser
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
-import {longDay, findingAmountBlocks, findingPartBlocks} from '../finding.paper.ts'
+import {findingAmountBlocks, findingPartBlocks, longDay} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'

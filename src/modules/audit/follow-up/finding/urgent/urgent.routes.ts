@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, type Routes, getPageReader, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, getPageReader, type Routes, translatorFor} from '#web'
 import {loadRecordWarningNotes} from '../../../signer-notes.ts'
 import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
@@ -14,7 +14,7 @@ import {findingFormOptions, findingForms, reasonIfNumbered} from '../finding-for
 import {loadSeverityLevels} from '../severity.ts'
 import {recordUrgentReport} from './urgent.actions.ts'
 import {urgentFindingsPage} from './urgent.page.ts'
-import {urgentLetterTemplate, urgentLetterPath} from './urgent.paper.ts'
+import {urgentLetterPath, urgentLetterTemplate} from './urgent.paper.ts'
 import {loadUrgentReportDeadline, urgentFindingsPath} from './urgent.ts'
 
 const urgentReportRoute = `${findingsPath}/:id/urgent-report`
@@ -24,7 +24,11 @@ const urgentReportRoute = `${findingsPath}/:id/urgent-report`
  * this before registering the routes of a single finding, whose `:id` would also match the list.
  */
 export function urgentReportRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: urgentFindingsPath, view: 'audit/finding/urgent', page: (ctx) => loadUrgentFindingsPage(ctx, deps)})
+  listRoutes(router, deps, {
+    path: urgentFindingsPath,
+    view: 'audit/finding/urgent',
+    page: (ctx) => loadUrgentFindingsPage(ctx, deps),
+  })
   router.get(`${urgentReportRoute}/print`, (ctx) => showLetter(ctx, deps))
   findingForms(router, deps)('urgent-report', {
     path: urgentReportRoute,
@@ -42,7 +46,9 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
     ...findingFormOptions,
     page: (row, t) => ({
       ...findingFormOptions.page(row, t),
-      callout: row.seriousReportedOn ? null : draftCallout(t, urgentLetterTemplate.name, row.id, urgentLetterPath(row.id)),
+      callout: row.seriousReportedOn
+        ? null
+        : draftCallout(t, urgentLetterTemplate.name, row.id, urgentLetterPath(row.id)),
     }),
     questions: ({id}, {letter, reportedOn}) =>
       duplicateNumberQuestions(deps.db, letter, reportedOn, {kind: urgentLetterTemplate.name, subjectId: id}),
@@ -67,7 +73,9 @@ async function loadUrgentFindingsPage(ctx: Ctx, deps: Deps) {
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, engagementId, seriousReportedOn} = await loadRequestedFinding(ctx, deps)
-  const editions = (await listIssuedFindingEditions(deps.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
+  const editions = (await listIssuedFindingEditions(deps.db, engagementId ?? '')).filter(
+    ({findingId}) => findingId === id,
+  )
   const warnings = seriousReportedOn ? [] : await loadRecordWarningNotes(ctx, deps, 'Finding', id)
   const since = [...editions.map((each) => editionNote(each, translatorFor(ctx))), ...warnings]
   await showIssuedDocument(ctx, deps, urgentLetterTemplate, id, {since})

@@ -14,6 +14,13 @@ export const urgentReportTasks: ReadTasks = async (deps, {ability}) => {
     form: `${findingPath(id)}/urgent-report`,
   })
   return [
-    {label: {key: 'finding.urgent.tile'}, count, href: urgentFindingsPath, tone: late ? 'breached' : 'due', dueOn, ...named},
+    {
+      label: {key: 'finding.urgent.tile'},
+      count,
+      href: urgentFindingsPath,
+      tone: late ? 'breached' : 'due',
+      dueOn,
+      ...named,
+    },
   ]
 }

@@ -38,7 +38,11 @@ type SeriousFindingDates = Pick<FindingTable, 'seriousNotedOn' | 'seriousReporte
  * Calculates when a finding must be reported to the governor and whether the report is late. Returns null if the
  * finding is not serious.
  */
-export function urgentReportStatus(finding: SeriousFindingDates, clock: UrgentReportDeadline, today: Day): UrgentReportStatus | null {
+export function urgentReportStatus(
+  finding: SeriousFindingDates,
+  clock: UrgentReportDeadline,
+  today: Day,
+): UrgentReportStatus | null {
   const {seriousNotedOn: noted, seriousReportedOn: reportedOn} = finding
   if (noted === null) return null
   const dueOn = clock.dueOn('report', {seriousFindingNotedOn: noted, seriousFindingReportedOn: reportedOn})

@@ -2,11 +2,11 @@ import {hash} from 'node:crypto'
 import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, Refusal} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {endUnstaffedSlots, resolveEngagementToSchedule, moveSlot, scheduleAuditor, removeSlot} from '../slot.actions.ts'
+import {endUnstaffedSlots, moveSlot, removeSlot, resolveEngagementToSchedule, scheduleAuditor} from '../slot.actions.ts'
 import {engagementSlots} from '../slot.store.ts'
 import {type SlotWarningKind, slotWarningKinds} from '../slot.ts'
 import type {ScheduleProposalItem} from './proposal.ts'
-import type {NamedSchedulableWork} from './read-situation.ts'
+import type {NamedSchedulableWork} from './scheduling-input.ts'
 
 type Items = readonly ScheduleProposalItem<NamedSchedulableWork>[]
 
@@ -57,10 +57,18 @@ export async function acceptScheduleProposal(
  * Shortens, splits or removes an existing slot. All warnings are accepted, because the remaining days were already
  * scheduled.
  */
-async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...rest]}: ScheduleProposalItem['cuts'][number]) {
+async function saveCut(
+  tx: Tx,
+  {slot: {id, what, version}, remains: [first, ...rest]}: ScheduleProposalItem['cuts'][number],
+) {
   const {reason} = await engagementSlots.locked(tx, id, version)
   // Changes only this slot, without merging, because adjacent slots and the rest of the team may have their own cuts.
-  const accepted = {alone: true, unmerged: true, accept: slotWarningKinds, reason: reason ?? thai('proposal.storedReason')}
+  const accepted = {
+    alone: true,
+    unmerged: true,
+    accept: slotWarningKinds,
+    reason: reason ?? thai('proposal.storedReason'),
+  }
   if (first) await moveSlot(tx, id, {...first, ...accepted, version})
   else await removeSlot(tx, id, version)
   for (const part of rest) await scheduleAuditor(tx, {...part, ...accepted, what})

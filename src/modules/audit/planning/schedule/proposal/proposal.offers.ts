@@ -5,7 +5,7 @@ import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
 import {formatSpan, type ScheduleData} from '../schedule.page.ts'
-import {enclosingSpan, intersectSpans, type DateSpan, countSpanWorkingDays} from '../working-time.ts'
+import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
 import {scheduleProposalPath} from './proposal.ts'
 
 /**
@@ -16,7 +16,8 @@ const listLeaveCollisions = ({slots, leaves, calendar}: ScheduleData, ahead: Dat
   leaves.flatMap((leave) =>
     slots.flatMap((slot) => {
       const isKnown = slot.reason !== null && leave.id < slot.id && leave.kind !== 'sick'
-      const shared = slot.officialId === leave.officialId && !isEngagementOver(slot) && !isKnown && intersectSpans(slot, leave)
+      const shared =
+        slot.officialId === leave.officialId && !isEngagementOver(slot) && !isKnown && intersectSpans(slot, leave)
       const days = shared && intersectSpans(shared, ahead)
       return days && countSpanWorkingDays(days, calendar) > 0 ? {...days, name: slot.name, title: slot.title} : []
     }),

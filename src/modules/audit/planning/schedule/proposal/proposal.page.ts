@@ -1,12 +1,17 @@
 import {fullName} from '#thai'
 import type {FormModel, PageReader} from '#web'
 import {formatMonths, formatSpan, missingHolidayTableNotices, type ScheduleData} from '../schedule.page.ts'
-import {type SlotPlacement, newSlotPath} from '../slot.ts'
+import {newSlotPath, type SlotPlacement} from '../slot.ts'
 import {buildScheduleTimeline} from '../timeline/timeline.page.ts'
-import {type ScheduleTimelineEntry, slotToTimelineEntry, type ScheduleTimelineView} from '../timeline/timeline.ts'
+import {type ScheduleTimelineEntry, type ScheduleTimelineView, slotToTimelineEntry} from '../timeline/timeline.ts'
 import {listFiscalYearMonths} from '../working-time.ts'
-import {type ScheduleProposalItem, type ScheduleProposal, sumPersonDays, type ScheduleProposalReason} from './proposal.ts'
-import type {NamedSchedulableWork} from './read-situation.ts'
+import {
+  type ScheduleProposal,
+  type ScheduleProposalItem,
+  type ScheduleProposalReason,
+  sumPersonDays,
+} from './proposal.ts'
+import type {NamedSchedulableWork} from './scheduling-input.ts'
 
 const workAnchor = (what: string): string => what.replace('.', '-')
 
@@ -46,7 +51,8 @@ export function scheduleProposalPage(
     ].join(' · '),
     reasons: [...new Set(reasons.map(sentenceOf))],
   })
-  const daysOf = (slot: SlotPlacement) => `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
+  const daysOf = (slot: SlotPlacement) =>
+    `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
   return {
     notices: missingHolidayTableNotices(listFiscalYearMonths(read.year), read.calendar, t),
     timeline: buildScheduleTimeline(read, buildPreviewEntries(read, items), view, reader),
@@ -76,7 +82,10 @@ export function scheduleProposalPage(
   }
 }
 
-function buildPreviewEntries({slots}: ScheduleData, items: readonly ScheduleProposalItem<NamedSchedulableWork>[]): ScheduleTimelineEntry[] {
+function buildPreviewEntries(
+  {slots}: ScheduleData,
+  items: readonly ScheduleProposalItem<NamedSchedulableWork>[],
+): ScheduleTimelineEntry[] {
   const cutIds = new Set(items.flatMap(({cuts}) => cuts.map(({slot}) => slot.id)))
   return [
     ...slots.filter(({id}) => !cutIds.has(id)).map((slot) => ({...slotToTimelineEntry(slot), drag: null})),

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {fiscalYearEnd} from '#thai'
-import {type Ctx, field, formGroup, formModel, parseQueryParams, type Routes, getPageReader, withQuery} from '#web'
-import {optionalTickedValues, optionalThaiDate, problemAt, requiredText, zodProblems} from '#web/fields'
+import {type Ctx, field, formGroup, formModel, getPageReader, parseQueryParams, type Routes, withQuery} from '#web'
+import {optionalThaiDate, optionalTickedValues, problemAt, requiredText, zodProblems} from '#web/fields'
 import {requireAuditors} from '../../../set-up.ts'
 import {readSchedule} from '../read-schedule.ts'
 import {scheduleCrumbs} from '../schedule-forms.ts'
@@ -12,7 +12,7 @@ import {acceptScheduleProposal, hashScheduleProposal} from './proposal.actions.t
 import {scheduleProposalPage} from './proposal.page.ts'
 import {scheduleProposalPath} from './proposal.ts'
 import {proposeSchedule} from './proposer.ts'
-import {loadSchedulingInput} from './read-situation.ts'
+import {loadSchedulingInput} from './scheduling-input.ts'
 
 const fromField = {name: 'from', kind: 'date', label: 'proposal.field.from', help: 'proposal.help.from'} as const
 
@@ -21,7 +21,10 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
     path: scheduleProposalPath,
     load: (ctx) => loadProposal(ctx, deps),
     requireOpen: requireAuditors(deps),
-    fields: {items: field.custom({kind: 'checkboxes'}, optionalTickedValues()), fingerprint: field.hidden(requiredText(64))},
+    fields: {
+      items: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
+      fingerprint: field.hidden(requiredText(64)),
+    },
     widgets: ({proposal}) => ({
       items: {options: proposal.items.map(({work}) => ({value: work.what, label: work.title}))},
     }),

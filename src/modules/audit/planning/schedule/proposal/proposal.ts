@@ -50,7 +50,13 @@ export type SchedulingInput<W extends SchedulableWork = SchedulableWork> = Omit<
  * An explanation in a proposal, shown with the message `proposal.reason.<kind>`. `what` is the key of other work that
  * the message mentions.
  */
-export type ScheduleProposalReason = {kind: string; officialId?: string; what?: string; bar?: Message; values?: Message['values']}
+export type ScheduleProposalReason = {
+  kind: string
+  officialId?: string
+  what?: string
+  bar?: Message
+  values?: Message['values']
+}
 
 /**
  * The proposed changes for one engagement or plan item, which are accepted together. `needs` lists the work whose slots

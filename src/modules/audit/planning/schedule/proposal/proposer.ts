@@ -2,25 +2,35 @@
 import {addDays, type Day, daysBetween, endOfTime, monthOf} from '#thai'
 import {mergeFreeDaysIntoPeriods} from '../free-days.ts'
 import type {SlotPlacement} from '../slot.ts'
-import {enclosingSpan, intersectSpans, type DateSpan, apportionByWeight, countSpanWorkingDays, listSpanWorkingDays} from '../working-time.ts'
 import {
+  apportionByWeight,
+  countSpanWorkingDays,
+  type DateSpan,
+  enclosingSpan,
+  intersectSpans,
+  listSpanWorkingDays,
+} from '../working-time.ts'
+import {
+  type ExistingSlot,
   type ProposalBooking,
-  type ScheduleProposalItem,
+  type SchedulableWork,
   type ScheduleProposal,
-  sumPersonDays,
+  type ScheduleProposalItem,
   type ScheduleProposalReason,
   type SchedulingInput,
-  type ExistingSlot,
-  type SchedulableWork,
+  sumPersonDays,
 } from './proposal.ts'
-import {type SchedulingGoal, findAuditorExclusion, findBestBookings, type SlotSearch} from './search.ts'
-
+import {findAuditorExclusion, findBestBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
 
 /**
  * Returns the parts of a slot that remain after removing these periods and the auditor's leave. The part before the
  * proposal's start date is kept, with its share of the person-days less those lost to leave.
  */
-function cutSlot(slot: ProposalBooking, periods: readonly DateSpan[], {span, leaves, calendar}: SchedulingInput): ProposalBooking[] {
+function cutSlot(
+  slot: ProposalBooking,
+  periods: readonly DateSpan[],
+  {span, leaves, calendar}: SchedulingInput,
+): ProposalBooking[] {
   const {officialId, personDays} = slot
   const lost = [...periods, ...leaves.filter((leave) => leave.officialId === officialId)]
   const working = listSpanWorkingDays(slot, calendar)
@@ -28,7 +38,11 @@ function cutSlot(slot: ProposalBooking, periods: readonly DateSpan[], {span, lea
   const ahead = usable.filter((day) => day >= span.fromDay)
   const elapsed = working.filter((day) => day < span.fromDay).length
   const done = Math.min(usable.length - ahead.length, Math.ceil((personDays * elapsed) / (working.length || 1)))
-  const runs = mergeFreeDaysIntoPeriods({slots: [], leaves: lost.map((each) => ({...each, officialId})), calendar}, [officialId], ahead)
+  const runs = mergeFreeDaysIntoPeriods(
+    {slots: [], leaves: lost.map((each) => ({...each, officialId})), calendar},
+    [officialId],
+    ahead,
+  )
   const shares = apportionByWeight(
     Math.min(personDays - done, ahead.length),
     runs.map((run) => countSpanWorkingDays(run, calendar)),
@@ -40,7 +54,11 @@ function cutSlot(slot: ProposalBooking, periods: readonly DateSpan[], {span, lea
 }
 
 /** Returns the reason why a slot must change and the days that it loses, or null if the slot can stay. */
-function findSlotObstacle(slot: ExistingSlot, work: SchedulableWork, situation: SchedulingInput): {reason: ScheduleProposalReason; lost: DateSpan} | null {
+function findSlotObstacle(
+  slot: ExistingSlot,
+  work: SchedulableWork,
+  situation: SchedulingInput,
+): {reason: ScheduleProposalReason; lost: DateSpan} | null {
   const {span, auditors, slots, leaves, calendar} = situation
   const {officialId} = slot
   const ahead = intersectSpans(slot, span)
@@ -57,7 +75,12 @@ function findSlotObstacle(slot: ExistingSlot, work: SchedulableWork, situation: 
 }
 
 /** The proposal under construction, with the reasons and usable days for each piece of work. */
-type Draft = {situation: SchedulingInput; bookings: ProposalBooking[]; reasons: Map<string, ScheduleProposalReason[]>; days: Map<SchedulableWork, Day[]>}
+type Draft = {
+  situation: SchedulingInput
+  bookings: ProposalBooking[]
+  reasons: Map<string, ScheduleProposalReason[]>
+  days: Map<SchedulableWork, Day[]>
+}
 
 /** The number of days by which a specially ordered audit may finish later in order to avoid displacing other work. */
 const maxDelayDays = 7
@@ -66,14 +89,24 @@ const maxDelayDays = 7
  * The risk levels of the work that a specially ordered audit may displace, for each attempt from least to most
  * disruptive.
  */
-const displaceableRiskLevels: SchedulableWork['level'][][] = [[], [null, 'low'], [null, 'low', 'medium'], [null, 'low', 'medium', 'high']]
+const displaceableRiskLevels: SchedulableWork['level'][][] = [
+  [],
+  [null, 'low'],
+  [null, 'low', 'medium'],
+  [null, 'low', 'medium', 'high'],
+]
 
-const filterByWork = <B extends {what: string}>(all: readonly B[], work: SchedulableWork) => all.filter(({what}) => what === work.what)
+const filterByWork = <B extends {what: string}>(all: readonly B[], work: SchedulableWork) =>
+  all.filter(({what}) => what === work.what)
 
-const explain = ({reasons}: Draft, what: string, ...more: ScheduleProposalReason[]) => reasons.getOrInsert(what, []).push(...more)
+const explain = ({reasons}: Draft, what: string, ...more: ScheduleProposalReason[]) =>
+  reasons.getOrInsert(what, []).push(...more)
 
 const countMissingDays = ({situation, bookings}: Draft, work: SchedulableWork) =>
-  Math.max(0, work.unplaced + sumPersonDays(filterByWork(situation.slots, work)) - sumPersonDays(filterByWork(bookings, work)))
+  Math.max(
+    0,
+    work.unplaced + sumPersonDays(filterByWork(situation.slots, work)) - sumPersonDays(filterByWork(bookings, work)),
+  )
 
 export function proposeSchedule<W extends SchedulableWork>(situation: SchedulingInput<W>): ScheduleProposal<W> {
   const works = situation.works.toSorted(
@@ -90,9 +123,12 @@ export function proposeSchedule<W extends SchedulableWork>(situation: Scheduling
   const days = new Map(works.map((work) => [work, working.filter((day) => suits(work, day))]))
   const draft: Draft = {situation, bookings: [...situation.slots], reasons: new Map(), days}
   if (situation.isAnew) for (const work of works) clearObstacles(draft, work)
-  for (const [at, work] of works.entries()) if (countMissingDays(draft, work) > 0) scheduleWork(draft, work, works.slice(at + 1))
+  for (const [at, work] of works.entries())
+    if (countMissingDays(draft, work) > 0) scheduleWork(draft, work, works.slice(at + 1))
   return {
-    items: works.map((work) => buildProposalItem(draft, work)).filter(({cuts, additions}) => cuts.length + additions.length > 0),
+    items: works
+      .map((work) => buildProposalItem(draft, work))
+      .filter(({cuts, additions}) => cuts.length + additions.length > 0),
     unfit: works
       .filter((work) => countMissingDays(draft, work) > 0)
       .map((work) => ({work, missing: countMissingDays(draft, work), reasons: explainUnscheduled(draft, work)})),
@@ -185,9 +221,14 @@ function displace(draft: Draft, search: SlotSearch): ProposalBooking[] {
   return found
 }
 
-const collide = (one: SlotPlacement, other: SlotPlacement) => one.officialId === other.officialId && intersectSpans(one, other) !== null
+const collide = (one: SlotPlacement, other: SlotPlacement) =>
+  one.officialId === other.officialId && intersectSpans(one, other) !== null
 
-function explainStaffing({situation, bookings, days}: Draft, work: SchedulableWork, added: readonly ProposalBooking[]): ScheduleProposalReason[] {
+function explainStaffing(
+  {situation, bookings, days}: Draft,
+  work: SchedulableWork,
+  added: readonly ProposalBooking[],
+): ScheduleProposalReason[] {
   const span = {fromDay: enclosingSpan(added)?.fromDay ?? endOfTime, toDay: days.get(work)?.at(-1) ?? endOfTime}
   const chosen = [...new Set(added.map(({officialId}) => officialId))]
   const passedOver = situation.auditors.filter((id) => !chosen.includes(id))
@@ -200,7 +241,10 @@ function explainStaffing({situation, bookings, days}: Draft, work: SchedulableWo
   ]
 }
 
-function explainUnscheduled({situation: {auditors}, bookings, days}: Draft, work: SchedulableWork): ScheduleProposalReason[] {
+function explainUnscheduled(
+  {situation: {auditors}, bookings, days}: Draft,
+  work: SchedulableWork,
+): ScheduleProposalReason[] {
   const fromDay = days.get(work)?.[0]
   const toDay = days.get(work)?.at(-1)
   if (!fromDay || !toDay) return [{kind: 'monthsPast'}]
@@ -208,9 +252,17 @@ function explainUnscheduled({situation: {auditors}, bookings, days}: Draft, work
   return [{kind: excluded.length === auditors.length ? 'nobody' : 'full'}, ...excluded]
 }
 
-const toPlacement = ({officialId, fromDay, toDay, personDays}: SlotPlacement) => ({officialId, fromDay, toDay, personDays})
+const toPlacement = ({officialId, fromDay, toDay, personDays}: SlotPlacement) => ({
+  officialId,
+  fromDay,
+  toDay,
+  personDays,
+})
 
-function buildProposalItem<W extends SchedulableWork>({situation: {slots}, bookings, reasons}: Draft, work: W): ScheduleProposalItem<W> {
+function buildProposalItem<W extends SchedulableWork>(
+  {situation: {slots}, bookings, reasons}: Draft,
+  work: W,
+): ScheduleProposalItem<W> {
   const own = filterByWork(bookings, work).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
   const partsOf = (slotId: string | null) => own.filter(({id}) => id === slotId).map(toPlacement)
   const additions = partsOf(null)

@@ -2,8 +2,21 @@
 import {sumCounts} from '#lib'
 import {type Day, dayNumber, endOfTime, fiscalYearOf, monthOf} from '#thai'
 import {listAuditorFreeDays, mergeFreeDaysIntoPeriods} from '../free-days.ts'
-import {enclosingSpan, countSpanDays, intersectSpans, type DateSpan, fiscalYearSpan, countSpanWorkingDays} from '../working-time.ts'
-import {type ProposalBooking, sumPersonDays, type ScheduleProposalReason, type SchedulingInput, type SchedulableWork} from './proposal.ts'
+import {
+  countSpanDays,
+  countSpanWorkingDays,
+  type DateSpan,
+  enclosingSpan,
+  fiscalYearSpan,
+  intersectSpans,
+} from '../working-time.ts'
+import {
+  type ProposalBooking,
+  type SchedulableWork,
+  type ScheduleProposalReason,
+  type SchedulingInput,
+  sumPersonDays,
+} from './proposal.ts'
 
 /** The goal that decides between possible dates. Its explanation is the message `proposal.reason.<aim>`. */
 export type SchedulingGoal = 'soonest' | 'nearest' | 'early' | 'even'
@@ -84,7 +97,9 @@ function rankCandidates(search: SlotSearch): Auditor[] {
   return situation.auditors
     .filter((id) => !findAuditorExclusion(search, id, {fromDay: toDay, toDay}))
     .map((id) => {
-      const free = listAuditorFreeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) => allowed.has(day))
+      const free = listAuditorFreeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) =>
+        allowed.has(day),
+      )
       const months = [...Map.groupBy(free, monthOf)]
       return {
         id,
@@ -152,7 +167,12 @@ function buildCostFunction({situation, work, aim}: SlotSearch, all: readonly Aud
     // Starting earlier than already scheduled costs the most, because the agency may have been notified of the start
     // date.
     if (before)
-      return [Number(span.fromDay < before.fromDay), crowdedOut, countSpanDays(enclosingSpan([before, span]) ?? span), duration]
+      return [
+        Number(span.fromDay < before.fromDay),
+        crowdedOut,
+        countSpanDays(enclosingSpan([before, span]) ?? span),
+        duration,
+      ]
     return aim === 'early' ? [crowdedOut, duration] : [crowdedOut, duration, -room]
   }
 }

@@ -1,7 +1,7 @@
 // Arranges the bars and labels of a timeline row in as few lanes as possible without overlap. Horizontal positions are
 // percentages.
 import {daysBetween} from '#thai'
-import {countSpanDays, intersectSpans, type DateSpan} from '../working-time.ts'
+import {countSpanDays, type DateSpan, intersectSpans} from '../working-time.ts'
 import {countSpacingLetters} from './short-name.ts'
 
 type Extent = {x: number; width: number}

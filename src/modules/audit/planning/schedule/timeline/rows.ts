@@ -5,10 +5,10 @@ import {addDays} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {auditorPath} from '../../auditor/auditor.ts'
 import {leavePath} from '../leave.ts'
-import {formatSpan, type AuditorScheduleRow, type ScheduleData} from '../schedule.page.ts'
+import {type AuditorScheduleRow, formatSpan, type ScheduleData} from '../schedule.page.ts'
 import {scheduleYearPath} from '../slot.ts'
-import {intersectSpans, personDaysByMonth, type DateSpan} from '../working-time.ts'
-import {timelineExtent, arrangeBarsInLanes, roundPercent} from './lanes.ts'
+import {type DateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
+import {arrangeBarsInLanes, roundPercent, timelineExtent} from './lanes.ts'
 import {shortenAuditTitles} from './short-name.ts'
 import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
@@ -101,7 +101,10 @@ export function timelineAuditorRows(drawing: TimelineContext) {
       nameParts: name.split(' '),
       href: former ? null : auditorPath(id),
       officialId: former ? null : id,
-      total: {placed: sumCounts(loads.map(({placed}) => placed)), proposed: sumCounts(loads.map(({proposed}) => proposed))},
+      total: {
+        placed: sumCounts(loads.map(({placed}) => placed)),
+        proposed: sumCounts(loads.map(({proposed}) => proposed)),
+      },
       groups,
       height: Math.max(height, heights.least) + heights.load,
       loads: (view.month ? [] : loads).map(({month, placed, proposed, available}) => ({

@@ -19,7 +19,8 @@ function truncateAtWord(text: string, maxLetters: number): string {
 
 const stripGenericPrefix = (title: string) => title.replace(genericPrefix, '') || title
 
-const truncateWithEllipsis = (text: string, maxLetters: number) => (countSpacingLetters(text) <= maxLetters ? text : `${truncateAtWord(text, maxLetters)}…`)
+const truncateWithEllipsis = (text: string, maxLetters: number) =>
+  countSpacingLetters(text) <= maxLetters ? text : `${truncateAtWord(text, maxLetters)}…`
 
 /**
  * Maps each title to a short label. Titles with the same beginning are distinguished by the first words in which they
@@ -27,7 +28,9 @@ const truncateWithEllipsis = (text: string, maxLetters: number) => (countSpacing
  */
 export function shortenAuditTitles(titles: readonly string[], maxLetters: number): Map<string, string> {
   const names = new Map<string, string>()
-  for (const [name, alike] of Map.groupBy(new Set(titles), (title) => truncateWithEllipsis(stripGenericPrefix(title), maxLetters))) {
+  for (const [name, alike] of Map.groupBy(new Set(titles), (title) =>
+    truncateWithEllipsis(stripGenericPrefix(title), maxLetters),
+  )) {
     const split = alike.map((title) => splitWords(stripGenericPrefix(title)))
     for (const [at, title] of alike.entries()) {
       const own = split[at] ?? []
@@ -35,7 +38,9 @@ export function shortenAuditTitles(titles: readonly string[], maxLetters: number
       const rest = own.slice(parting).join('').trim()
       names.set(
         title,
-        parting < 1 ? name : `${truncateAtWord(stripGenericPrefix(title), maxLetters / 2)}…${truncateWithEllipsis(rest, maxLetters / 2 + 2)}`,
+        parting < 1
+          ? name
+          : `${truncateAtWord(stripGenericPrefix(title), maxLetters / 2)}…${truncateWithEllipsis(rest, maxLetters / 2 + 2)}`,
       )
     }
   }

@@ -1,17 +1,23 @@
 // The schedule as bars on an axis: the year by months, or a month by days.
 import {can} from '#core'
 import {sumCounts} from '#lib'
-import {addDays, getDayOfMonth, formatDay, formatMonth, isWorkingDay, weekdayOf} from '#thai'
+import {addDays, formatDay, formatMonth, getDayOfMonth, isWorkingDay, weekdayOf} from '#thai'
 import type {PageReader} from '#web'
 import {buildSchedulableOptions} from '../placeable.ts'
 import {buildAuditorScheduleRows, type ScheduleData} from '../schedule.page.ts'
 import {listWeekdayHolidays} from '../schedule.ts'
-import {scheduleYearPath, schedulePath} from '../slot.ts'
+import {schedulePath, scheduleYearPath} from '../slot.ts'
 import {scheduleUndoPath} from '../undo.ts'
-import {countSpanDays, listFiscalYearMonths, intersectSpans, fiscalYearSpan, countSpanWorkingDays} from '../working-time.ts'
-import {timelineExtent, roundPercent} from './lanes.ts'
-import {timelineAgencyRows, timelineAuditorRows, type TimelineContext, monthlyAuditorWorkload} from './rows.ts'
-import {type ScheduleTimelineEntry, timelineViewPath, type ScheduleTimelineView} from './timeline.ts'
+import {
+  countSpanDays,
+  countSpanWorkingDays,
+  fiscalYearSpan,
+  intersectSpans,
+  listFiscalYearMonths,
+} from '../working-time.ts'
+import {roundPercent, timelineExtent} from './lanes.ts'
+import {monthlyAuditorWorkload, type TimelineContext, timelineAgencyRows, timelineAuditorRows} from './rows.ts'
+import {type ScheduleTimelineEntry, type ScheduleTimelineView, timelineViewPath} from './timeline.ts'
 
 /** The total row height in pixels that fits on one A4 page, for each print size in `timeline.css`. */
 const printableHeights = [370, 620, 1080, 1700, 2100]
@@ -19,7 +25,12 @@ const printableHeights = [370, 620, 1080, 1700, 2100]
 /** The height in pixels of a month's column when everybody is busy. */
 const fullColumnHeight = 44
 
-export function buildScheduleTimeline(read: ScheduleData, all: readonly ScheduleTimelineEntry[], view: ScheduleTimelineView, reader: PageReader) {
+export function buildScheduleTimeline(
+  read: ScheduleData,
+  all: readonly ScheduleTimelineEntry[],
+  view: ScheduleTimelineView,
+  reader: PageReader,
+) {
   const {t, lang, today} = reader
   const year = fiscalYearSpan(read.year)
   const axis = view.month ?? year

@@ -4,7 +4,7 @@ import {engagementPath, isEngagementOver} from '../../../fieldwork/engagement/en
 import {buildSlotDragData} from '../schedule.page.ts'
 import type {SlotRow} from '../slot.store.ts'
 import {type SlotPlacement, schedulePath, slotPath} from '../slot.ts'
-import {type MonthSpan, listFiscalYearMonths} from '../working-time.ts'
+import {listFiscalYearMonths, type MonthSpan} from '../working-time.ts'
 
 /** One bar in the timeline. The kind `vacated` shows a slot's original dates before a proposal changes them. */
 export type ScheduleTimelineEntry = SlotPlacement & {
@@ -27,7 +27,13 @@ export const slotToTimelineEntry = (slot: SlotRow): ScheduleTimelineEntry => ({
 })
 
 /** The timeline's view settings. `from` is the start date of a schedule proposal, as the user entered it. */
-export type ScheduleTimelineView = {path: string; year: number; month: MonthSpan | null; byAgency: boolean; from?: string}
+export type ScheduleTimelineView = {
+  path: string
+  year: number
+  month: MonthSpan | null
+  byAgency: boolean
+  from?: string
+}
 
 export const parseTimelineView = ({month, by}: Record<string, string>, year: number): ScheduleTimelineView => ({
   path: schedulePath,

@@ -1,0 +1,61 @@
+// Skips per-user queries that would find nothing. Most users have no gift to report or pending request, so one cached
+// query for all users finds out who might.
+import type {SelectQueryBuilder} from 'kysely'
+import {cached} from '../db/cache.ts'
+import {cachedQuery} from '../db/cached-query.ts'
+import type {Reader, Writer} from '../db/database.ts'
+import type {Ability} from './ability.ts'
+import {type ConditionSource, type PermissionCondition, parsePermissionCondition} from './conditions.ts'
+
+/**
+ * The precheck is disabled above this many rows, because rereading them after every change would cost more than it
+ * saves.
+ */
+const maxRows = 1000
+
+/** The values that occur in each column. */
+type Columns = Map<string, Set<unknown>>
+
+/** Selects one user's rows: rules from `ability.rulesFor`, or a condition such as `{accountId}`. */
+type UserFilter = ReturnType<Ability['rulesFor']> | ConditionSource
+
+/**
+ * Creates a cached check of whether a per-user query could find any rows. `selectForAllUsers` must select at least that
+ * query's rows for all users, with the columns that identify their owners, and must pass `day` on unchanged. False
+ * means that there are no rows. True only means that the query must run, and grants no permission.
+ */
+export function createRowPrecheck<Tables, From extends keyof Tables, Row>(
+  selectForAllUsers: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
+): (db: Reader, who: UserFilter, day?: string) => Promise<boolean> {
+  const rowsOn = cachedQuery((db: Reader, {day}: {day: string}) => selectForAllUsers(db, day).limit(maxRows + 1))
+  const columnsOn = cached(async (db, day: string) => collectColumnValues((await rowsOn(db, {day})) as object[]))
+  return async (db, who, day = '') => {
+    if ((db as Writer).isTransaction) return true
+    const columns = await columnsOn(db, day)
+    if (!columns) return false
+    const sources = Array.isArray(who) ? who.flatMap((rule) => (rule.inverted ? [] : (rule.conditions ?? {}))) : [who]
+    return sources.some((source) => mayMatch(parsePermissionCondition(source as ConditionSource), columns))
+  }
+}
+
+function collectColumnValues(rows: object[]): Columns | null {
+  if (rows.length === 0) return null
+  const columns: Columns = new Map()
+  if (rows.length > maxRows) return columns
+  for (const [name, value] of rows.flatMap((row) => Object.entries(row)))
+    columns.getOrInsertComputed(name, () => new Set()).add(value)
+  return columns
+}
+
+/**
+ * Whether any row could match the condition. It is ruled out only if it requires strings that do not occur in
+ * `columns`.
+ */
+function mayMatch(condition: PermissionCondition, columns: Columns): boolean {
+  if (condition.kind === 'and') return condition.of.every((part) => mayMatch(part, columns))
+  if (condition.kind === 'or') return condition.of.some((part) => mayMatch(part, columns))
+  if (condition.kind !== 'compare' || (condition.operator !== 'eq' && condition.operator !== 'in')) return true
+  const occurring = columns.get(condition.field)
+  const wanted = Array.isArray(condition.value) ? condition.value : [condition.value]
+  return wanted.some((value) => !occurring || typeof value !== 'string' || occurring.has(value))
+}

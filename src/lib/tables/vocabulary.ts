@@ -1,0 +1,44 @@
+// Columns that hold one of a fixed list of words.
+
+import type {CellValueError, Vocabulary} from './form.ts'
+import {nearestNames} from './nearest-names.ts'
+import {tableMessage} from './question-collector.ts'
+import type {ImportAnswerChoice} from './reading.ts'
+import {wordKey} from './texts.ts'
+
+export type VocabularyEntry = {value: string; label: string; also?: readonly string[]}
+
+/** Returns all entries as choices, starting with those whose labels are most similar to the text. */
+export function sortChoicesBySimilarity(text: string, words: readonly VocabularyEntry[]): ImportAnswerChoice[] {
+  const near = nearestNames(
+    wordKey(text),
+    words.map(({label}) => label),
+  )
+  const rank = ({label}: VocabularyEntry) => (near.includes(label) ? near.indexOf(label) : near.length)
+  return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
+}
+
+/**
+ * Builds a vocabulary that recognises entries by value, label or alias. The user is asked about any other text, which
+ * until then is rejected with the error from `wrong`.
+ */
+export function buildVocabulary(
+  name: string,
+  words: readonly VocabularyEntry[],
+  wrong?: (text: string) => CellValueError,
+): Vocabulary {
+  const known = new Map(
+    words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
+  )
+  const hint = {key: 'workbook.choices', values: {choices: words.map(({label}) => label).join(', ')}}
+  return {
+    name,
+    all: words.map(({value, label}) => ({value, label})),
+    read: (text) =>
+      known.get(wordKey(text) || text) ?? {
+        ...(wrong?.(text) ?? {problem: tableMessage('problem.unknownWord', {value: text}), hint}),
+        choices: () => sortChoicesBySimilarity(text, words),
+      },
+    inLine: (text) => (known.has(wordKey(text)) ? [text] : []),
+  }
+}

@@ -1,0 +1,100 @@
+// The letter that notifies an agency of changed audit dates. The original notice stays unchanged.
+import type {Reader} from '#core'
+import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import {type DocumentTemplate, loadLastEditionModel, shippedBody} from '#services/documents'
+import {formatDay} from '#thai'
+import {listDistributions} from '../report/report.store.ts'
+import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
+import {engagementById} from './engagement.store.ts'
+import {engagementPath, isEngagementOver} from './engagement.ts'
+import {auditNoticeLetter, formatAuditPeriod, loadAuditeeAddressee, loadAuditLetterParties} from './notice.page.ts'
+import type {DistributionTable, EngagementTable} from './tables.ts'
+
+export const rescheduleLetterPath = (id: string): string => `${engagementPath(id)}/notice/new-days`
+export const rescheduleLetterKind = 'audit-new-days'
+
+/**
+ * Compares the scheduled audit dates with the dates last notified to the agency. Returns null if no notice was issued.
+ * The archived `periods` are keyed by distribution entry, so a letter whose entry was withdrawn is ignored.
+ */
+export async function compareNotifiedDates(db: Reader, engagement: EngagementTable) {
+  const {id, notifiedOn} = engagement
+  const notice =
+    notifiedOn &&
+    (await loadLastEditionModel<{opening: string; period?: string | null}>(db, auditNoticeLetter.name, id))
+  if (!notice) return null
+  const period = await formatAuditPeriod(db, engagement)
+  const {periods} = (await loadLastEditionModel<{periods: Record<string, string>}>(db, rescheduleLetterKind, id)) ?? {}
+  const last = periods && (await listDistributions(db, id)).findLast((entry) => entry.id in periods)
+  // Notices archived by earlier Mukda releases have the audit period only in their first paragraph.
+  const isMoved = period !== null && !(notice.period ?? notice.opening).includes(period)
+  const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
+  return {
+    period,
+    periods,
+    last,
+    edition,
+    isMoved,
+    differs: last ? period !== null && periods[last.id] !== period : isMoved,
+  }
+}
+
+/**
+ * Whether the agency must be notified of changed audit dates. No letter is needed once fieldwork has started, because
+ * dates are then agreed on site.
+ */
+export const isRescheduleLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
+  row.startedOn === null && !isEngagementOver(row) && (await compareNotifiedDates(db, row))?.differs === true
+
+const defaultWording = `
+  ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งกำหนดการเข้าปฏิบัติงาน “{เรื่องที่ตรวจสอบ}” นั้น
+  {หน่วยตรวจสอบ} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น{ช่วงวันที่เข้าตรวจสอบ}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+/**
+ * The template of the letter about changed audit dates. Without a distribution entry, the letter is a draft with no
+ * number or date.
+ */
+export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate => ({
+  name: rescheduleLetterKind,
+  view: 'audit/letter',
+  async draw(deps, db, id) {
+    const row = await engagementById(db, id)
+    const days = row && (await compareNotifiedDates(db, row))
+    if (!row?.notifiedOn || !days?.differs) return null
+    const names = await loadOfficeNames(deps, db, row.unitId)
+    const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
+    const day = entry?.sentOn ?? deps.clock.today()
+    const {document, wording} = shippedBody({
+      kind: rescheduleLetterKind,
+      unitId: row.unitId,
+      shipped: defaultWording,
+      required: {เรื่องที่ตรวจสอบ: row.title, ช่วงวันที่เข้าตรวจสอบ: days.period ?? ''},
+      optional: {
+        หน่วยตรวจสอบ: names.unit,
+        เลขที่หนังสือเดิม: letter ?? '',
+        วันที่ของหนังสือเดิม: formatDay(sentOn, 'th', 'long').replace('พ.ศ. ', ''),
+      },
+    })
+    const to = await loadAuditeeAddressee(deps, db, row)
+    const model = {
+      ...buildMemorandumModel({title: 'แจ้งกำหนดการเข้าตรวจสอบใหม่', day, to, from: names.office, document}),
+      ...(entry ? {letter: entry.letter, periods: {...days.periods, [entry.id]: days.period}} : {date: null}),
+      responsibleUnit: names.unit,
+      signer: formatOfficePosition('governor', names),
+      signerName: await findOfficeHolderName(deps, db, 'governor', row.unitId, day),
+      back: engagementPath(id),
+    }
+    return {model, wording, named: await loadAuditLetterParties(deps, db, row)}
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
+    const isDraft = (await compareNotifiedDates(db, engagement))?.differs
+    return {
+      record: engagementRecord(engagement),
+      href: `${rescheduleLetterPath(id)}/print`,
+      stage: isDraft ? 'draft' : 'frozen',
+    }
+  },
+  unkept: async () => [],
+})

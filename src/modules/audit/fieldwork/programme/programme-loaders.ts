@@ -1,0 +1,72 @@
+// Request loaders and permission checks shared by the routes for work programmes, meetings and hours.
+
+import {can, type Deps, type Translate} from '#core'
+import {forbidden, orNotFound} from '#lib'
+import {type Crumb, type Ctx, getPageReader, idParam, type PersonalReader} from '#web'
+import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
+import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
+import {type EngagementFile, listTeamOnDate, readEngagementFile} from '../engagement/read-engagement.ts'
+import {programmePath} from './procedure.ts'
+
+/** Loads the engagement named in the URL. Throws not-found if the user may not see it. */
+export async function loadRequestedEngagement(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
+  return orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
+}
+
+export type EngagementWithFile = {engagement: EngagementRow; file: EngagementFile}
+
+export async function loadEngagementWithFile(ctx: Ctx, deps: Deps): Promise<EngagementWithFile> {
+  const engagement = await loadRequestedEngagement(ctx, deps)
+  return {engagement, file: await readEngagementFile(deps.db, engagement, deps.clock.today())}
+}
+
+/**
+ * Whether the user may work on the engagement: only current team members and the chief audit executive may, until it is
+ * closed or cancelled. Matches the team check that the actions make.
+ */
+export function canWorkOnEngagement(
+  {engagement, small}: EngagementFile,
+  {ability, actor, today}: PersonalReader,
+): boolean {
+  if (isEngagementOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
+  if (can(ability, 'lead', 'Engagement', engagement)) return true
+  return actor.officialId !== null && listTeamOnDate(small, today).some(({who}) => who === actor.officialId)
+}
+
+/**
+ * Checks that the user may work on the engagement, so that a form is shown only to users who can submit it.
+ * @throws Refusal forbidden
+ */
+export function assertCanWorkOnEngagement({engagement, file}: EngagementWithFile, reader: PersonalReader): void {
+  if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
+  assertEngagementOpen(engagement)
+  if (!canWorkOnEngagement(file, reader)) throw forbidden('team.problem.notMember')
+}
+
+export function assertEngagementOpen(engagement: EngagementRow): void {
+  if (isEngagementOver(engagement)) throw forbidden('engagement.problem.over')
+}
+
+/**
+ * Like `assertCanWorkOnEngagement`, but accepts a closed or cancelled engagement, so that the form's action can respond
+ * with a conflict.
+ */
+export function assertOnTeam(ctx: Ctx, deps: Deps, read: EngagementWithFile): EngagementWithFile {
+  const reader = getPageReader(ctx, deps)
+  if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()
+  if (!isEngagementOver(read.engagement)) assertCanWorkOnEngagement(read, reader)
+  return read
+}
+
+export const teamMemberOptions = (members: ReturnType<typeof listTeamOnDate>) =>
+  members.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
+
+export const crumbsToEngagement = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
+  {label: t('programme.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
+]
+
+export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[] => [
+  ...crumbsToEngagement(engagement, t),
+  {label: t('programme.title'), href: programmePath(engagement.id)},
+]

@@ -1,0 +1,160 @@
+// The status of a committee's seats on a date: vacancies, expired terms, and the legal deadlines for filling them.
+
+import type {Deps} from '#core'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {addDays, addMonths, type Day, daysBetween} from '#thai'
+import type {CommitteeMemberTable} from '../tables.ts'
+import type {CommitteeKindVersion} from './committee-kind.ts'
+import {isSeatOccupiedOn} from './member.ts'
+
+export type SeatTerm = Pick<
+  CommitteeMemberTable,
+  'id' | 'capacity' | 'name' | 'officialId' | 'fromDay' | 'toDay' | 'endedOn' | 'replacesId'
+> & {hasDeparted?: true}
+
+/** The last day of a term that begins on this day. */
+export const termEnd = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
+
+/**
+ * Returns the length of a term in years, rounded up to whole months. A term that ends on its anniversary has the same
+ * length as one that ends the day before.
+ */
+export function termYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>): number {
+  let months = 0
+  while (toDay !== null && addMonths(fromDay, months) < toDay) months += 1
+  return months / 12
+}
+
+/**
+ * A seat vacated before the end of its term and not filled since. `daysLeft`: the rest of the term, including the day
+ * on which the seat became vacant.
+ */
+export type Vacancy = {seat: SeatTerm; since: Day; daysLeft: number}
+
+/** Vacancies on a day, the oldest first. Once the term is over, its seats no longer count as vacant. */
+export function listSeatVacancies(seats: readonly SeatTerm[], day: Day): Vacancy[] {
+  const taken = new Set(seats.flatMap(({replacesId, fromDay}) => (replacesId && fromDay <= day ? replacesId : [])))
+  return seats
+    .flatMap((seat): Vacancy[] => {
+      const {id, toDay, endedOn} = seat
+      const isOpen = toDay !== null && endedOn !== null && endedOn <= day && endedOn <= toDay && toDay >= day
+      return isOpen && !taken.has(id) ? [{seat, since: endedOn, daysLeft: daysBetween(endedOn, toDay) + 1}] : []
+    })
+    .sort((a, b) => a.since.localeCompare(b.since))
+}
+
+/**
+ * Returns when the last term ended and when the last of its members was replaced. `renewedOn` is null while a member
+ * still serves beyond that term.
+ */
+export function findLastEndedTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
+  const past = seats.filter(({toDay}) => toDay !== null && toDay < day)
+  const heldOver = past.filter((seat) => isSeatOccupiedOn(seat, day)).map(({toDay}) => toDay ?? '')
+  if (heldOver.length > 0) return {endedOn: heldOver.sort()[0] ?? null, renewedOn: null}
+  const served = past.filter(({toDay, endedOn}) => endedOn !== null && toDay !== null && endedOn > toDay)
+  const endedOn =
+    served
+      .map(({toDay}) => toDay ?? '')
+      .sort()
+      .at(-1) ?? null
+  const followed = served.filter(({toDay}) => toDay === endedOn).map(({endedOn: on}) => on ?? '')
+  return {endedOn, renewedOn: followed.sort().at(-1) ?? null}
+}
+
+const isSameHolder = (a: SeatTerm, b: SeatTerm): boolean =>
+  a.capacity === b.capacity && (a.officialId === null ? a.name === b.name : a.officialId === b.officialId)
+
+/** How many terms in a row the holder has served, including this one. */
+export function countConsecutiveTerms(seat: SeatTerm, seats: readonly SeatTerm[]): number {
+  const before = seats.find(
+    (each) =>
+      each.id !== seat.id && isSameHolder(each, seat) && each.endedOn === seat.fromDay && each.fromDay < seat.fromDay,
+  )
+  return before ? 1 + countConsecutiveTerms(before, seats) : 1
+}
+
+/**
+ * A warning about a vacancy or the end of a term. `dueOn` is the legal deadline for the new appointment, or null if
+ * there is none.
+ */
+export type SeatWarning =
+  | {about: 'vacancy'; seat: SeatTerm; since: Day; dueOn: Day | null; optional: boolean}
+  | {about: 'term-ends' | 'term-ended'; seats: SeatTerm[]; on: Day; dueOn: Day | null}
+
+/** How many months before the end of a term the warning appears. */
+const termWarningMonths = 4
+
+export const renewalRule = 'civil-service/subcommittee-renewed-in-60-days'
+export const vacancyRule = 'civil-service/vacancy-filled-in-30-days'
+const ruleParameters = {
+  renewDays: {rule: renewalRule, name: 'days'},
+  vacancyDays: {rule: vacancyRule, name: 'days'},
+  daysLeft: {rule: vacancyRule, name: 'daysLeft'},
+}
+
+export const loadTermRules = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
+  loadRuleDeadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, ruleParameters)
+export type TermRules = Awaited<ReturnType<typeof loadTermRules>>
+
+/**
+ * Warns of a seat without a term whose holder has left according to the personnel register. The warning remains until
+ * the secretary fills the seat or records its end.
+ */
+function departureWarnings(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): SeatWarning[] {
+  const {id, capacity, toDay, endedOn: since, hasDeparted} = seat
+  if (!hasDeparted || toDay !== null || since === null || since > day) return []
+  const isFilled = seats.some((other) =>
+    other.replacesId ? other.replacesId === id : other.capacity === capacity && other.fromDay >= since,
+  )
+  return isFilled ? [] : [{about: 'vacancy', seat, since, dueOn: null, optional: false}]
+}
+
+export function listSeatWarnings(seats: readonly SeatTerm[], law: TermRules | null, day: Day): SeatWarning[] {
+  const vacant = listSeatVacancies(seats, day).map(({seat, since, daysLeft}): SeatWarning => {
+    const optional = law !== null && daysLeft < law.number('daysLeft', day)
+    const dueOn = law && !optional ? law.dueOn('vacancy', {countsFrom: since}) : null
+    return {about: 'vacancy', seat, since, dueOn, optional}
+  })
+  const soon = addMonths(day, termWarningMonths)
+  const ending = seats.filter((seat) => seat.toDay !== null && seat.toDay <= soon && isSeatOccupiedOn(seat, day))
+  const terms = [...Map.groupBy(ending, ({toDay}) => toDay ?? '')].sort(([a], [b]) => a.localeCompare(b))
+  return [
+    ...vacant,
+    ...seats.flatMap((seat) => departureWarnings(seat, seats, day)),
+    ...terms.map(([on, ofThem]): SeatWarning => {
+      const dueOn = law?.dueOn('renewal', {termEndedOn: on}) ?? null
+      return {about: on < day ? 'term-ended' : 'term-ends', seats: ofThem, on, dueOn}
+    }),
+  ]
+}
+
+export type SeatCount = {
+  capacity: string
+  least: number
+  most: number | null
+  have: number
+  state: 'full' | 'short' | 'over'
+}
+
+/**
+ * Compares the number of members in each capacity with the legal requirement. A capacity that the committee's type no
+ * longer has gets the status `over`.
+ */
+export function countSeatsByCapacity(capacities: readonly string[], kind: CommitteeKindVersion): SeatCount[] {
+  const count = (capacity: string) => capacities.filter((each) => each === capacity).length
+  const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
+  return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(
+    ({capacity, least, most}) => {
+      // A member-secretary can make up a shortfall of members or of secretaries.
+      const both = ['member', 'secretary'].includes(capacity) ? count('member-secretary') : 0
+      const have = Math.max(count(capacity), Math.min(least, count(capacity) + both))
+      return {
+        capacity,
+        least,
+        most,
+        have,
+        state: have < least ? 'short' : most !== null && have > most ? 'over' : 'full',
+      }
+    },
+  )
+}

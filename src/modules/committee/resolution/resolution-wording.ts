@@ -1,0 +1,90 @@
+import type {Translate} from '#core'
+import {invalidField} from '#lib'
+import {sameText} from '#thai'
+import type {AgendaItemTable, ResolutionTable} from '../tables.ts'
+import {decidesPenalty, noPenalty, type PenaltyChoice, parsePenalties} from './penalty.ts'
+
+export type ResolutionWording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
+
+export const notedWording = 'ที่ประชุมรับทราบ'
+
+/** Whether a resolution says only that the meeting took note. */
+export const isNotingResolution = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): boolean =>
+  way === 'assent' && text === notedWording
+
+/**
+ * Whether a noted item can be given a task, which stores a "noted" resolution for it. Items about a disciplinary case,
+ * an order or earlier minutes cannot, because those records would treat the resolution as an approval.
+ */
+export const canAddTaskToNotedItem = ({state, sourceSubject}: AgendaItemTable): boolean =>
+  state === 'noted' && !['DocketStep', 'Order', 'Meeting'].includes(sourceSubject ?? '')
+
+/** Matches the opening words of the resolution templates ("The meeting resolved that"). */
+const resolutionPrefixPattern = /^ที่ประชุม\S*\s*มีมติ(?:ว่า)?\s*/
+
+/**
+ * Formats a resolution as lines: the motion, the vote count, and any decision taken instead. A defeated motion is
+ * labelled as such, so that it never reads as the decision.
+ */
+export const formatResolutionLines = (
+  {text, carried, instead}: ResolutionWording,
+  count: readonly string[],
+  t: Translate,
+): string[] => [
+  carried === 1 ? text : t('resolution.defeated', {text: text.replace(resolutionPrefixPattern, '')}),
+  ...count,
+  ...(instead === null ? [] : [t('resolution.instead', {text: instead})]),
+]
+
+export const formatResolutionText = (wording: ResolutionWording, t: Translate): string =>
+  formatResolutionLines(wording, [], t).join('\n')
+
+/** Returns how the outvoted (dissenting) members voted, and how many they are. */
+export const outvotedSide = ({carried, votesFor, votesAgainst}: VoteCounts) =>
+  carried === 1 ? ({choice: 'against', count: votesAgainst} as const) : ({choice: 'for', count: votesFor} as const)
+
+const rejectionWordingPattern =
+  /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
+
+/**
+ * Whether a text still has an unfilled blank from a resolution template. The word before the dots distinguishes such a
+ * blank from the dots in the title of a draft regulation, as in 'พ.ศ. …'.
+ */
+export const hasUnfilledBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
+
+/**
+ * Validates a resolution's wording against the result of its vote, and returns the wording.
+ * @throws Refusal invalid: the final decision was entered as the text of the defeated motion, and would print with the
+ * opposite meaning
+ */
+export function validateResolutionWording(
+  wording: ResolutionWording,
+  item: AgendaItemTable,
+  penalty: PenaltyChoice | null = null,
+): ResolutionWording {
+  const {text, carried, instead} = wording
+  if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
+  const isDecision =
+    instead === null ? rejectionWordingPattern.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
+  if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')
+  // A different penalty needs its own vote, because a disciplinary case proceeds only on a motion that was carried.
+  const isOtherPenalty = penalty !== null && penalty !== noPenalty && !parsePenalties(text).includes(penalty)
+  if (instead !== null && decidesPenalty(item) && (isOtherPenalty || parsePenalties(instead).length > 0))
+    throw invalidField('instead', 'resolution.problem.penaltyNeedsVote')
+  return wording
+}
+
+type VoteCounts = Pick<ResolutionTable, 'carried' | 'casting' | 'votesFor' | 'votesAgainst' | 'abstained'>
+
+/** Formats a sentence with the vote counts and whether the motion was carried. */
+export const formatVoteCount = (
+  {carried, casting, votesFor, votesAgainst, abstained}: VoteCounts,
+  t: Translate,
+): string =>
+  t(`resolution.outcome.${carried === 1 ? 'carried' : 'lost'}${casting === null ? '' : 'Casting'}`, {
+    for: votesFor,
+    against: votesAgainst,
+    abstained,
+  })
+
+export const hasVoteCount = ({way}: Pick<ResolutionTable, 'way'>): boolean => way !== 'assent' && way !== 'minutes'

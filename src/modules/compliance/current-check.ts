@@ -1,0 +1,191 @@
+import {setImmediate} from 'node:timers/promises'
+import {type Tx, transact} from '#core'
+import type {Rule, RuleSubject} from '#core/rules'
+import {computeJsonFingerprint} from '#core/rules/engine'
+import {pluckIds} from '#lib'
+import type {Day} from '#thai'
+import {listRulesOfSubject} from './catalogue.ts'
+import {
+  acquireCheckLock,
+  deleteCheckCursors,
+  deleteRecheckMarks,
+  listRecheckMarks,
+  saveCheckCursor,
+  saveCheckState,
+} from './check.store.ts'
+import {
+  buildCheckReport,
+  type CheckContext,
+  type CheckReport,
+  checkAllRecords,
+  checkRecordsByIds,
+  isCheckAborted,
+  recordCheckRun,
+  requestedRules,
+  resultsPerTransaction,
+  runCheckStep,
+  type SaveResults,
+} from './check-steps.ts'
+import {rekeyFollowUps} from './follow-up/index.ts'
+import {refreshForecast} from './forecast/forecast.actions.ts'
+import {recordRemovedBreaches} from './removal/removal.actions.ts'
+import {
+  countCurrentResults,
+  listObsoleteResultIds,
+  listRecordsDueForRecheck,
+  listSubjectRulePairs,
+  storedResults,
+  writeResultDifference,
+} from './result.store.ts'
+import {diffResults, type ResultDifference} from './result.ts'
+import {secretRuleSubjectNames} from './rule-subject.ts'
+
+/** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
+export async function updateCurrentResults(check: CheckContext): Promise<CheckReport> {
+  const {deps, options} = check
+  await invalidateChangedRules(check)
+  const walked: string[] = []
+  for (const ruleSubject of check.subjects)
+    if (await checkRuleSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+  if (!options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
+  const report = buildCheckReport(
+    check,
+    await countCurrentResults(deps.db, options.rule ?? null, secretRuleSubjectNames(deps.modules)),
+  )
+  if (!isCheckAborted(check)) await finishCheck(check, report, walked)
+  return report
+}
+
+/**
+ * Deletes the stored fingerprints of the rules that have changed. An interrupted check leaves a mix of old and new
+ * results, so such a rule must be rechecked even if its change is reverted.
+ */
+async function invalidateChangedRules({deps, caller, before, law}: CheckContext): Promise<void> {
+  const same = Object.entries(before.law).filter(([id, fingerprint]) => law[id] === fingerprint)
+  if (same.length < Object.keys(before.law).length)
+    await transact(deps, caller, ({db}) => saveCheckState(db, {law: Object.fromEntries(same)}))
+}
+
+/**
+ * Updates the current results and the forecast of one rule subject.
+ * @returns whether all of its records were checked
+ */
+export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
+  const {deps, asOf, before, law, options} = check
+  const subject = ruleSubject.subject.name
+  const rules = requestedRules(check, ruleSubject)
+  if (rules.length === 0) return false
+  const pending = await listRecheckMarks(deps.db, subject)
+  const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
+  const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
+  // A calendar duty is checked in full on each new day, because a new period may have begun.
+  const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
+  const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
+  const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
+  const anew = all ? rules : changedRules
+  const isResumed = anew.length > 0 && (await checkAllOrResume(check, ruleSubject, anew, marksOfAll))
+  if (!all || isResumed) await checkChangedRecords(check, ruleSubject, rules, marked)
+  await refreshForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
+  if (pending.length > 0 && !options.rule && !isCheckAborted(check))
+    await transact(deps, check.caller, ({db}) => deleteRecheckMarks(db, pluckIds(pending)))
+  return anew.length > 0
+}
+
+/**
+ * Checks all records of a subject. It resumes an interrupted check that had the same date, rules and recheck marks.
+ * @returns whether a check was resumed
+ */
+async function checkAllOrResume(
+  check: CheckContext,
+  ruleSubject: RuleSubject,
+  rules: Rule[],
+  marks: string[],
+): Promise<boolean> {
+  const subject = ruleSubject.subject.name
+  const fingerprint = computeJsonFingerprint({
+    asOf: check.asOf,
+    law: rules.map(({id}) => [id, check.law[id]]),
+    marks: marks.toSorted(),
+  })
+  const cursor = check.cursors.find((each) => each.subject === subject)
+  const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
+  const save: SaveResults = async (tx, of, found) => {
+    const lastId = 'through' in of.stretch && of.stretch.through
+    // A secret subject gets no cursor, because the check of secret records has no final step that would delete it.
+    if (lastId && !ruleSubject.secret) await saveCheckCursor(tx.db, subject, fingerprint, lastId)
+    return saveCurrentResults(check)(tx, of, found)
+  }
+  await checkAllRecords(check, ruleSubject, rules, save, resumeAfter)
+  return resumeAfter !== null
+}
+
+/** Checks the records that are marked as changed, or whose recheck date has come. */
+async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
+  const ruleIds = pluckIds(rules)
+  const days = await listRecordsDueForRecheck(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
+  await checkRecordsByIds(
+    check,
+    ruleSubject,
+    rules,
+    [...new Set([...marked, ...days])].sort(),
+    saveCurrentResults(check),
+  )
+}
+
+/** Makes the new results the current ones. */
+const saveCurrentResults =
+  (check: CheckContext): SaveResults =>
+  async (tx, {subject, rules, stretch}, found) => {
+    const difference = diffResults(await storedResults(tx.db, subject, stretch, rules), found)
+    await setImmediate()
+    return saveDifference(tx, check, difference)
+  }
+
+async function saveDifference(tx: Tx, check: CheckContext, difference: ResultDifference): Promise<number> {
+  await recordRemovedBreaches(tx, check, difference)
+  await rekeyFollowUps(tx, difference)
+  return writeResultDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
+}
+
+/** Removes the results of rules that are no longer in the catalogue, and of subjects that are no longer checked. */
+async function removeObsoleteResults(check: CheckContext): Promise<void> {
+  const {deps, catalogue} = check
+  const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, listRulesOfSubject(catalogue, each)]))
+  for (const pair of await listSubjectRulePairs(deps.db)) {
+    if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
+    for (let left = true; left; ) {
+      const {changed} = await runCheckStep(check, async (tx) => {
+        const gone = await listObsoleteResultIds(tx.db, pair, resultsPerTransaction)
+        return {
+          changed: await saveDifference(tx, check, {added: [], differing: new Map(), gone}),
+          records: 0,
+          judged: 0,
+        }
+      })
+      left = changed === resultsPerTransaction
+    }
+  }
+}
+
+/**
+ * Saves the check's state with the rule fingerprints that it used. A full check, or one that changed results, is
+ * recorded in the audit trail.
+ */
+async function finishCheck(check: CheckContext, report: CheckReport, walked: string[]): Promise<void> {
+  const {deps, caller, asOf, law, before, options} = check
+  const {rule} = options
+  await transact(deps, caller, async (tx) => {
+    await acquireCheckLock(tx.db)
+    await deleteCheckCursors(tx.db, walked)
+    await saveCheckState(tx.db, {
+      law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
+      asOf: rule ? before.asOf : asOf,
+      firstOn: rule ? before.firstOn : earliest(before.firstOn, asOf),
+      checkedAt: tx.now,
+      subjects: rule ? before.subjects : report.subjects,
+    })
+    if (report.changed > 0 || options.full) recordCheckRun(tx, report, rule)
+  })
+}
+
+const earliest = (first: Day | null, day: Day): Day => (first === null || day < first ? day : first)

@@ -1,0 +1,52 @@
+// What becomes of follow-ups when their record is destroyed, merged or voided.
+import {inBatches, type RecordedEvent, type Tx} from '#core'
+import {pluckIds} from '#lib'
+import {withdrawRequest} from '#services/approvals'
+import {wipeServiceData} from '#services/disposal'
+import {findResultFollowUp, followUpsOfRecords, listFollowUpExceptions} from './follow-up.store.ts'
+import {exceptionSubject, followUpSubject, isExceptionPending, resultExceptions, resultFollowUps} from './follow-up.ts'
+
+/**
+ * Deletes the follow-ups of destroyed records, with their documents, files, event payloads and links to findings. Pass
+ * `subject` to delete only that subject's follow-ups, because different duties of one period share an ID.
+ */
+export async function deleteResultFollowUps(tx: Tx, recordIds: string[], subject?: string): Promise<void> {
+  const {db} = tx
+  const links = subject ? db.deleteFrom('resultFinding').where('subject', '=', subject) : db.deleteFrom('resultFinding')
+  await inBatches(recordIds, (some) => links.where('subjectId', 'in', some).execute())
+  const found = (await followUpsOfRecords(db, recordIds)).filter((each) => !subject || each.subject === subject)
+  await inBatches(pluckIds(found), async (ids) => {
+    await wipeServiceData(tx, {
+      [followUpSubject]: ids,
+      [exceptionSubject]: pluckIds(await listFollowUpExceptions(db, ids)),
+    })
+    await db.deleteFrom('resultException').where('followUpId', 'in', ids).execute()
+    await db.deleteFrom('resultFollowUp').where('id', 'in', ids).execute()
+  })
+}
+
+/**
+ * Moves follow-ups from a merged personnel file to the surviving file, unless that file has its own for the rule. A
+ * follow-up that cannot move has its pending exception requests withdrawn.
+ */
+export async function moveFollowUpsAfterMerge(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  const {db} = tx
+  const ids = events.map(({subjectId}) => subjectId)
+  for (const {id, officialId} of await db.selectFrom('formerFile').selectAll().where('id', 'in', ids).execute()) {
+    if (officialId)
+      await db.updateTable('resultFinding').set({subjectId: officialId}).where('subjectId', '=', id).execute()
+    for (const followUp of await followUpsOfRecords(db, [id])) {
+      if (officialId && !(await findResultFollowUp(db, {...followUp, subjectId: officialId}))) {
+        const past = db.selectFrom('ruleResultPast').select('id').orderBy('id', 'desc').limit(1)
+        const assignedAfter = (await past.executeTakeFirst())?.id ?? null
+        await resultFollowUps.change(tx, followUp, {subjectId: officialId, assignedAfter}, 'moved')
+        continue
+      }
+      for (const exception of (await listFollowUpExceptions(db, [followUp.id])).filter(isExceptionPending)) {
+        await withdrawRequest(tx, exceptionSubject, exception.id)
+        await resultExceptions.change(tx, exception, {state: 'withdrawn'}, 'withdrawn')
+      }
+    }
+  }
+  await tx.flush()
+}

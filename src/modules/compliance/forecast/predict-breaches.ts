@@ -1,0 +1,191 @@
+// Finds the first date of each future breach, evaluating only the dates on which a result can change.
+
+import type {RecordBatch} from '#core'
+import type {FactChangeDate, Rule, RuleRecord, RuleSubject} from '#core/rules'
+import {addDays, type Day, daysBetween} from '#thai'
+import {listRulesOfSubject} from '../catalogue.ts'
+import {
+  advanceCheckProgress,
+  type CheckContext,
+  isCheckAborted,
+  isolateSecretCounts,
+  loadFactsForCheck,
+} from '../check-steps.ts'
+import {evaluateRecords, quickOutcome} from '../evaluate-records.ts'
+import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
+import {type FactsSnapshot, nextEventDate, nextRecheckDate, snapshotFacts} from '../recheck-date.ts'
+import type {RecordRange} from '../result.store.ts'
+import type {RuleForecastTable} from '../tables.ts'
+
+/**
+ * A record's facts from a date until the next span begins. `record` is undefined while the record is not subject to
+ * checks.
+ */
+type FactSpan = {from: Day; record: RuleRecord | undefined}
+
+type RecordsOnDate = {day: Day; records: Map<string, RuleRecord>}
+
+const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify(records.get(id))
+
+/**
+ * Loads how the facts of a batch of records change from the check date to `until`. Facts can change without any write,
+ * as when a transfer takes effect, a term ends or a fiscal year begins. It reads the first and last dates, then bisects
+ * for the records that differ or have a known change date (`turns`) in between. The returned `through` is the batch's
+ * last ID, or null for the final batch.
+ */
+export async function loadFutureFactSpans(
+  check: CheckContext,
+  ruleSubject: RuleSubject,
+  which: RecordBatch,
+  until: Day,
+  turns: FactChangeDate[],
+) {
+  const {deps, asOf, on} = check
+  async function read(day: Day, some: RecordBatch): Promise<RecordsOnDate> {
+    const records = await loadFactsForCheck({deps, asOf: day, on: day === asOf ? on : day}, deps, ruleSubject, some)
+    return {day, records: new Map(records.map((record) => [record.id, record]))}
+  }
+  const first = await read(asOf, which)
+  const later: RecordsOnDate[] = []
+  if (ruleSubject.changesBack)
+    for (let day = addDays(asOf, 1); day < until; day = addDays(day, 1)) later.push(await read(day, which))
+  later.push(await read(until, which))
+  const idLists = [first, ...later].map(({records}) => [...records.keys()])
+  const [through = null] = idLists
+    .flatMap((ids) => ('limit' in which && ids.length >= which.limit ? ids.slice(-1) : []))
+    .sort()
+  const isInBatch = (id: string) =>
+    'ids' in which ? which.ids.includes(id) : id > (which.after ?? '') && (through === null || id <= through)
+  const ownTurns = turns.filter(({id, day}) => day <= until && (id === null || isInBatch(id)))
+  // A record that is checked only between the first and last dates can be found only through its known change dates.
+  const ids = [...new Set([...idLists.flat(), ...ownTurns.flatMap(({id}) => id ?? [])])].filter(isInBatch)
+  const spans = new Map<string, FactSpan[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
+
+  async function findChanges(among: string[], early: RecordsOnDate, late: RecordsOnDate): Promise<void> {
+    const differs = (id: string) => serializeRecord(early, id) !== serializeRecord(late, id)
+    const days = daysBetween(early.day, late.day)
+    if (days <= 1) {
+      for (const id of among.filter(differs)) spans.get(id)?.push({from: late.day, record: late.records.get(id)})
+      return
+    }
+    const turning = new Set(ownTurns.filter(({day}) => early.day < day && day <= late.day).map(({id}) => id))
+    const open = among.filter((id) => turning.has(null) || turning.has(id) || differs(id))
+    if (open.length === 0) return
+    const middle = await read(addDays(early.day, Math.floor(days / 2)), {ids: open})
+    await findChanges(open, early, middle)
+    await findChanges(open, middle, late)
+  }
+  for (const [at, late] of later.entries()) await findChanges(ids, later[at - 1] ?? first, late)
+  return {spans: [...spans.values()], through}
+}
+
+export type PredictedBreach = Omit<RuleForecastTable, 'id'>
+
+const batchSize = 200
+
+/**
+ * Yields, in batches, the results that are not breached on the check date but will be by `until`. Pass null as `ids`
+ * for all records.
+ */
+export async function* predictBreaches(
+  check: CheckContext,
+  ruleSubject: RuleSubject,
+  until: Day,
+  ids: string[] | null = null,
+) {
+  if (ids?.length === 0) return
+  const rules = listRulesOfSubject(check.catalogue, ruleSubject)
+  const left = ids && [...ids]
+  const few = ids && ids.length <= batchSize ? ids : null
+  const turns = (await ruleSubject.turningDays?.(check.deps.db, check.asOf, few)) ?? []
+  let after: string | null = null
+  while (!isCheckAborted(check) && left?.length !== 0) {
+    const some = left && {ids: left.splice(0, batchSize)}
+    const ahead = await loadFutureFactSpans(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
+    const breaches: PredictedBreach[] = []
+    for (const spans of ahead.spans)
+      for (const rule of rulesThatMayChange(check, ruleSubject, rules, spans, until)) {
+        const breach = await nextBreach(check, ruleSubject, rule, spans, until)
+        if (breach) breaches.push(breach)
+      }
+    const stretch: RecordRange = some ?? {after, through: ahead.through}
+    yield {stretch, breaches}
+    await advanceCheckProgress(isolateSecretCounts(check, ruleSubject), ahead.spans.length)
+    after = ahead.through
+    if (!left && after === null) return
+  }
+}
+
+/** Returns the rules whose result for a record could change by `until`. For most records there are none. */
+function rulesThatMayChange(
+  check: CheckContext,
+  {subject}: RuleSubject,
+  rules: readonly Rule[],
+  [first, second]: FactSpan[],
+  until: Day,
+) {
+  if (second || !first?.record) return rules
+  const snapshot = snapshotFacts(subject, first.record.facts, check.asOf, check.calendar)
+  if (!snapshot) return []
+  const event = nextEventDate(subject, snapshot)
+  return rules.filter((rule) => {
+    if (first.record?.occurrences?.[rule.id]?.length) return true
+    // A recurring duty can be undecided for lack of earlier records, and only `evaluateRecords` can tell when that
+    // ends.
+    if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
+    const day = safeRecheckDate(check, rule, snapshot, event)
+    return day !== null && day <= until
+  })
+}
+
+function safeRecheckDate({periods}: CheckContext, rule: Rule, snapshot: FactsSnapshot, event: Day | null): Day | null {
+  try {
+    return nextRecheckDate(periods.get(rule.id) ?? [], snapshot, event)
+  } catch {
+    // The check has already logged this rule's failure, and left its result undecided.
+    return null
+  }
+}
+
+/** The earliest breach among the occurrences of a record that are not breached yet. */
+async function nextBreach(check: CheckContext, ruleSubject: RuleSubject, rule: Rule, spans: FactSpan[], until: Day) {
+  const split = spans.map(({from, record}) => ({from, occurrences: record ? splitByOccurrence(rule, record) : []}))
+  const coming: PredictedBreach[] = []
+  for (const key of new Set(split.flatMap(({occurrences}) => occurrences.map(occurrenceKey)))) {
+    const own = split.map(({from, occurrences}) => ({
+      from,
+      record: occurrences.find((each) => occurrenceKey(each) === key),
+    }))
+    const breach = await firstBreach(check, ruleSubject, rule, own, until)
+    if (breach && breach.breachedOn > check.asOf) coming.push(breach)
+  }
+  return coming.sort((a, b) => a.breachedOn.localeCompare(b.breachedOn))[0]
+}
+
+async function firstBreach(
+  check: CheckContext,
+  ruleSubject: RuleSubject,
+  rule: Rule,
+  spans: FactSpan[],
+  until: Day,
+): Promise<PredictedBreach | null> {
+  for (const [at, {from, record}] of spans.entries()) {
+    const end = spans[at + 1]?.from ?? addDays(until, 1)
+    for (let day = from; record && day < end; ) {
+      const snapshot = snapshotFacts(ruleSubject.subject, record.facts, day, check.calendar)
+      if (!snapshot) break
+      const isSuspect = quickOutcome(check, rule, snapshot) === 'breached'
+      const [found] = isSuspect ? await evaluateRecords({...check, asOf: day}, ruleSubject, [rule], [record]) : []
+      if (found?.outcome === 'breached') {
+        const {subject, subjectId, ruleId, unitId, label, missed, occurrence} = found
+        return {subject, subjectId, ruleId, unitId, label, missed, occurrence, breachedOn: day}
+      }
+      const next = found
+        ? found.againOn
+        : safeRecheckDate(check, rule, snapshot, nextEventDate(ruleSubject.subject, snapshot))
+      if (next === null) break
+      day = next > day ? next : addDays(day, 1)
+    }
+  }
+  return null
+}

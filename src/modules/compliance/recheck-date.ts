@@ -1,0 +1,121 @@
+import {
+  type FactReference,
+  type Facts,
+  type FactValue,
+  isParameter,
+  isReference,
+  listRuleComparisons,
+  listVersionConditions,
+  listVersionDateSteps,
+  type Operand,
+  type RuleVersion,
+  type Subject,
+  type TermArgument,
+} from '#core/rules'
+import {getCompiledConditions, parseSubjectFacts, type RulePeriod, type SubjectSituation} from '#core/rules/engine'
+import {addDays, bangkokDay, type Calendar, type Day, isDay} from '#thai'
+
+/** The sentinel recheck date of a result that must be recalculated every day. */
+export const recheckDaily: Day = '0001-01-01'
+
+/**
+ * How a rule version depends on the calendar. `days` holds the dates with which the check date is compared. `always` is
+ * true if those dates cannot be determined.
+ */
+type DateDependencies = {days: readonly Operand[]; always: boolean}
+
+const asOfName = 'asOf'
+const dateDependencyCache = new WeakMap<RuleVersion, DateDependencies>()
+
+/** A record's facts on a date. `given` holds the facts as recorded, and `facts` holds them as of that date. */
+export type FactsSnapshot = SubjectSituation & {given: Facts}
+
+/** Returns a record's facts as of a date, or null if the facts are invalid. */
+export function snapshotFacts(subject: Subject, input: Facts, asOf: Day, calendar: Calendar): FactsSnapshot | null {
+  const read = parseSubjectFacts(subject, input, asOf)
+  return read.ok ? {asOf, calendar, given: input, facts: read.facts} : null
+}
+
+/**
+ * Returns the earliest event date in the facts that lies after the check date, or null if there is none. The facts
+ * change on that date.
+ */
+export function nextEventDate(subject: Subject, {given: input, asOf}: FactsSnapshot): Day | null {
+  let first: Day | null = null
+  for (const [name, fact] of Object.entries(subject.facts)) {
+    const value = input[name]
+    if (fact.type === 'date' && !fact.plan) first = earliestFutureDate(first, value, asOf)
+    if (fact.type === 'instant' && typeof value === 'string') first = earliestFutureDate(first, bangkokDay(value), asOf)
+  }
+  return first
+}
+
+/**
+ * Returns the first date on which the result could change with the passing of time alone, given the same facts,
+ * parameters and holidays. Returns null if it never can, and `recheckDaily` if the date cannot be determined.
+ */
+export function nextRecheckDate(
+  periods: readonly RulePeriod[],
+  snapshot: FactsSnapshot,
+  event: Day | null,
+): Day | null {
+  let first = event
+  for (const {version, parameters, from, to} of periods) {
+    const {days, always} = cachedDateDependencies(version)
+    if (always) return recheckDaily
+    first = earliestFutureDate(first, from, snapshot.asOf)
+    if (to !== null) first = earliestFutureDate(first, addDays(to, 1), snapshot.asOf)
+    for (const operand of days) {
+      const day = operandValue(operand, version, {...snapshot, parameters})
+      if (typeof day !== 'string' || !isDay(day)) continue
+      first = earliestFutureDate(earliestFutureDate(first, day, snapshot.asOf), addDays(day, 1), snapshot.asOf)
+    }
+  }
+  return first
+}
+
+function earliestFutureDate(first: Day | null, day: FactValue, asOf: Day): Day | null {
+  if (typeof day !== 'string' || day <= asOf) return first
+  return first === null || day < first ? day : first
+}
+
+function operandValue(
+  operand: Operand,
+  version: RuleVersion,
+  around: SubjectSituation & Pick<RulePeriod, 'parameters'>,
+): FactValue {
+  if (isReference(operand)) return getCompiledConditions(version).value(operand, around)
+  return isParameter(operand) ? around.parameters[operand.parameter] : operand
+}
+
+function cachedDateDependencies(version: RuleVersion): DateDependencies {
+  const known = dateDependencyCache.get(version)
+  if (known) return known
+  const made = findDateDependencies(version)
+  dateDependencyCache.set(version, made)
+  return made
+}
+
+function findDateDependencies(version: RuleVersion): DateDependencies {
+  const days: Operand[] = listVersionDateSteps(version).map(({day}) => day)
+  let always = days.some(dependsOnCheckDate)
+  for (const {value, operator: _, ...left} of listVersionConditions(version).flatMap(listRuleComparisons)) {
+    if (!dependsOnCheckDate(left) && !dependsOnCheckDate(value)) continue
+    if (isDayOfCheck(left) && !dependsOnCheckDate(value)) days.push(value)
+    else if (isDayOfCheck(value) && !dependsOnCheckDate(left)) days.push(left)
+    else always = true
+  }
+  return {days, always}
+}
+
+const isDayOfCheck = (operand: Operand): boolean => isReference(operand) && operand.fact === asOfName
+
+/** Whether an operand is the check date, or a term calculated from the check date. */
+const dependsOnCheckDate = (operand: Operand): boolean =>
+  isReference(operand) &&
+  (operand.fact === asOfName || Object.values(operand.params ?? {}).some(argumentDependsOnCheckDate))
+
+function argumentDependsOnCheckDate(argument: TermArgument): boolean {
+  if (typeof argument === 'string') return argument === asOfName
+  return Array.isArray(argument) ? argument.includes(asOfName) : dependsOnCheckDate(argument as FactReference)
+}

@@ -1,0 +1,161 @@
+import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
+import {
+  findStatedDeadline,
+  formatResultSentence,
+  isUnconfirmedCertainty,
+  listRuleComparisons,
+  type Rule,
+  type RuleSubject,
+} from '#core/rules'
+import {type Catalogue, outcomeName} from '#core/rules/engine'
+import type {Day, Lang} from '#thai'
+import {compliancePaths} from './addresses.ts'
+import {dutyPeriodFromId} from './calendar-duty/calendar-duty.ts'
+import {currentRuleCatalogue, type LawDeps, ruleCatalogueOnDate} from './catalogue.ts'
+import {parseGrounds} from './grounds.ts'
+import {isPastBreach, resultRecordUnitId} from './result.ts'
+import type {ResultRow} from './result-list.store.ts'
+import {displayedRuleFacts} from './rule-facts.ts'
+import {listRuleSubjects} from './rule-subject.ts'
+
+/** The context for displaying results: the user's permissions and language, the rules, and the record types. */
+export type ResultViewContext = {
+  ability: Ability
+  lang: Lang
+  t: Translate
+  catalogue: Catalogue
+  judged: ReadonlyMap<string, RuleSubject>
+  records: ReadonlyMap<string, RecordKind>
+}
+
+/**
+ * Builds the context for displaying results. With `day`, each rule has the citation and certainty that it had on that
+ * date.
+ */
+export function buildResultViewContext(deps: LawDeps, ability: Ability, lang: Lang, day?: Day): ResultViewContext {
+  return {
+    ability,
+    lang,
+    t: translator(lang),
+    catalogue: day ? ruleCatalogueOnDate(deps, day) : currentRuleCatalogue(deps),
+    judged: new Map(listRuleSubjects(deps.modules).map((ruleSubject) => [ruleSubject.subject.name, ruleSubject])),
+    records: recordKinds(deps),
+  }
+}
+
+/** The heading of a rule's breach. A rule's title states what is required, and would read as if it had been done. */
+export const formatBreachTitle = (
+  {breachTitle, title}: Rule,
+  {lang, t}: Pick<ResultViewContext, 'lang' | 't'>,
+): string => breachTitle?.[lang] ?? t('compliance.result.notMet', {title: title[lang]})
+
+/** Returns the breach title for a failure, and the rule's title for any other outcome. */
+export const resultHeading = (
+  rule: Rule,
+  outcome: string | null,
+  reading: Pick<ResultViewContext, 'lang' | 't'>,
+): string =>
+  outcome === 'breached' || outcome === 'missed' ? formatBreachTitle(rule, reading) : rule.title[reading.lang]
+
+/**
+ * Returns the caveat to show with a result if its rule's source is uncertain, or null if the rule was confirmed from
+ * the legal text.
+ */
+export const certaintyCaveat = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
+  isUnconfirmedCertainty(certainty) ? t(`rules.certainty.${certainty}`) : null
+
+/**
+ * Whether the user may see every value that the rule tests. If not, they see the outcome and the rule, but no
+ * explanation, date or grounds.
+ */
+export function canSeeRuleValues(
+  {ability, judged, records}: ResultViewContext,
+  rule: Rule,
+  row: Pick<ResultRow, 'subject' | 'subjectId' | 'unitId'>,
+): boolean {
+  const record = records.get(judged.get(row.subject)?.record ?? '')
+  const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: resultRecordUnitId(row)})
+  return field === undefined || displayedRuleFacts(rule).every(field)
+}
+
+/** A stored outcome with the name under which pages show it. */
+export const toOutcomeView = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed'>) => ({
+  outcome,
+  missed: missed === 1,
+  outcomeName: outcomeName(outcome, missed),
+})
+
+export function resultRecordHref(
+  {judged, records}: ResultViewContext,
+  row: Pick<ResultRow, 'subject' | 'subjectId'>,
+): string | null {
+  const subject = judged.get(row.subject)
+  if (subject?.duty) return subject.duty.href(dutyPeriodFromId(subject.duty, row.subjectId))
+  return records.get(subject?.record ?? '')?.href?.(row.subjectId) ?? null
+}
+
+/**
+ * Returns the sentence that explains a result. Until the first check after an upgrade, a stored result may lack facts
+ * that the sentence needs, and a "check pending" message is returned instead.
+ */
+function describeResult(rule: Rule, row: ResultRow, {lang, t}: ResultViewContext): string {
+  const evaluation = restoreEvaluation(row)
+  const version = rule.versions.find(({from}) => from === evaluation.version)
+  const leaves = version ? [version.applies ?? [], version.requires].flat().flatMap(listRuleComparisons) : []
+  const isOutdated = evaluation.reasons.some(({fact}, index) => (leaves[index]?.fact ?? fact) !== fact)
+  return isOutdated ? t('compliance.panel.awaited') : formatResultSentence(rule, evaluation, lang)
+}
+
+/** One result as lists show it. */
+export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
+  const {catalogue, lang, t} = reading
+  const rule = catalogue.rules.get(row.ruleId)
+  if (!rule) throw new Error(`no such rule: ${row.ruleId}`)
+  const sees = canSeeRuleValues(reading, rule, row)
+  return {
+    id: row.id,
+    href: compliancePaths.result(row.id),
+    ...toOutcomeView(row),
+    isPast: sees && isPastBreach(row),
+    isLate: sees && row.late === 1,
+    occurrence: row.occurrence,
+    heading: resultHeading(rule, row.outcome, reading),
+    severity: rule.severity,
+    rule: {id: rule.id, title: rule.title[lang], href: compliancePaths.rule(rule.id)},
+    record: {
+      subject: row.subject,
+      id: row.subjectId,
+      label: row.label,
+      href: resultRecordHref(reading, row),
+    },
+    unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
+    sentence: sees ? describeResult(rule, row, reading) : null,
+    doubt: certaintyCaveat(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
+    since: row.since,
+    dueOn: sees ? findStatedDeadline(rule, restoreEvaluation(row)) : null,
+    nextOn: sees ? row.nextOn : null,
+  }
+}
+
+/** Groups the breaches of a list by record, so that a record has one row with its further breaches beneath it. */
+export function groupBreachesByRecord<Item extends ReturnType<typeof buildResultItem>>(items: readonly Item[]) {
+  // The calendar duties of one period share an id and differ by label. The occurrences of one record differ by label too.
+  const recurring = new Set(items.flatMap(({occurrence, record}) => (occurrence ? record.id : [])))
+  const keyOf = ({id, outcome, record}: Item) =>
+    outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
+  return [...Map.groupBy(items, keyOf).values()].map((group) => {
+    // Further occurrences of a rule follow its first, and are shown by their deadline alone.
+    const [first, ...others] = [...Map.groupBy(group, ({rule, missed}) => `${rule.id} ${missed}`).values()].flatMap(
+      (alike) => alike.map((item, index) => ({...item, repeatsRule: index > 0 && item.dueOn !== null})),
+    )
+    return {...(first as Item), others}
+  })
+}
+
+/** Rebuilds the evaluation from which a stored result was made. */
+export function restoreEvaluation(
+  row: Pick<ResultRow, 'ruleId' | 'versionFrom' | 'fingerprint' | 'outcome' | 'dueOn' | 'nextOn' | 'grounds' | 'asOf'>,
+) {
+  const {ruleId, versionFrom, fingerprint, outcome, dueOn, nextOn, grounds, asOf} = row
+  return {rule: ruleId, version: versionFrom, fingerprint, outcome, dueOn, nextOn, ...parseGrounds(grounds, asOf)}
+}

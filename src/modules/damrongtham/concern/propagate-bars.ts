@@ -1,0 +1,90 @@
+// Keeps bars in force when matters are merged, separated or proposed to committees, and backfills bars for existing
+// matters.
+import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
+import {invalidateAllAbilities} from '#services/accounts'
+import {buildApprovalRequest, hashRequestContent, parseFrozenNames, withdrawRequest} from '#services/approvals'
+import type {JobRunner} from '#services/jobs'
+import {restrictMatterAtCommittees} from '../field/committee-withdrawal.ts'
+import {linkApprovalKind} from '../link/letter.paper.ts'
+import {listMatterLinks, serviceLinks} from '../link/link.store.ts'
+import {linkSubject} from '../link/link.ts'
+import {findPendingLinkApproval, resolveMatterSigner} from '../link/signer.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {addMatterBars, barMentionedPeople} from './concern.actions.ts'
+import {
+  findMattersWithBars,
+  listMatterAdditions,
+  listMatterBars,
+  listMatterParties,
+  listMatterRoleHolders,
+  listMattersLackingConcern,
+} from './concern.store.ts'
+import {detectMentionBars} from './mention.ts'
+
+const batchSize = 500
+
+export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  let isRenewed = events.some(({type}) => type === 'damrongtham.matter.parted')
+  for (let from = 0; from < events.length; from += batchSize) {
+    const some = events.slice(from, from + batchSize)
+    const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
+    const found = await findMattersWithBars(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
+    for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
+      // The bars are copied to the leading matter, because what was written there remains after the other matter is
+      // separated.
+      await addMatterBars(tx, await matters.locked(tx, leadId, null), await listMatterBars(tx.db, leadId))
+      await returnOutdatedLetters(tx, leadId)
+      await restrictMatterAtCommittees(tx, leadId, await listMatterParties(tx.db, leadId))
+      isRenewed = true
+    }
+  }
+  for (const {type, subjectId} of events)
+    if (type === 'damrongtham.matter.bar-lifted') await returnOutdatedLetters(tx, subjectId)
+  if (isRenewed) await invalidateAllAbilities(tx)
+  await tx.flush()
+}
+
+/**
+ * Returns a letter that awaits signature to the centre, if the bars have made its signer, addressee or wording
+ * outdated.
+ */
+async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
+  for (const link of await listMatterLinks(tx.db, matterId)) {
+    const approvalRequest = link.state === 'proposed' && (await findPendingLinkApproval(tx.db, link.id))
+    if (!approvalRequest) continue
+    const {office, concernsHeadOf} = await resolveMatterSigner(tx.db, matterId, tx.today)
+    const asProposed = {names: parseFrozenNames(approvalRequest) ?? {}, requestId: approvalRequest.id}
+    const drawn = await buildApprovalRequest(tx.db, linkApprovalKind, link.id, asProposed)
+    if (
+      office === approvalRequest.office &&
+      !concernsHeadOf(link.agencyId) &&
+      drawn &&
+      hashRequestContent(drawn) === approvalRequest.contentHash
+    )
+      continue
+    await withdrawRequest(tx, linkSubject, link.id)
+    await serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
+  }
+}
+
+/**
+ * A one-off job after the upgrade, which bars the people mentioned in existing matters. No one was asked whom those
+ * matters concern.
+ */
+export const backfillMatterBars: JobRunner = async (deps, {caller, signal}) => {
+  const holders = await listMatterRoleHolders(deps.db, deps.clock.today())
+  for (let rows = await listMattersLackingConcern(deps.db, ''); rows.length > 0; ) {
+    const ids = rows.map(({id}) => id)
+    const added = Map.groupBy(await listMatterAdditions(deps.db, ids), ({matterId}) => matterId)
+    for (const {id, title, what} of rows) {
+      if (signal.aborted) return null
+      const text = [title, what, ...(added.get(id) ?? []).map(({words: text}) => text)].join('\n')
+      if (detectMentionBars(text, holders).length > 0)
+        await transact(deps, caller, async (tx) => barMentionedPeople(tx, await matters.locked(tx, id, null), text))
+    }
+    await yieldToEventLoop()
+    rows = await listMattersLackingConcern(deps.db, ids.at(-1) ?? '')
+  }
+  return {}
+}

@@ -1,0 +1,57 @@
+import {type Ability, cachedQuery, type Reader, visible} from '#core'
+import {matterSubject, openMatterStates} from '../matter/matter.ts'
+import {matterOfferSubjects} from './committee-withdrawal.ts'
+
+/**
+ * Lists the matters that can be proposed to a committee. With `ids`, returns those that are open or whose proposal can
+ * still be withdrawn. With `most`, returns the latest open matters that had a site visit. Consumer disputes reach a
+ * committee by their own procedure.
+ */
+export function listMattersForCommittee(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
+  const query = db
+    .selectFrom('matter')
+    .selectAll()
+    .where(visible(ability, 'edit', matterSubject, 'matter'))
+    .orderBy('id', 'desc')
+  if ('most' in which)
+    return query
+      .where('state', 'in', openMatterStates)
+      .where('nature', '<>', 'consumer')
+      .where('id', 'in', db.selectFrom('siteVisit').select('matterId'))
+      .limit(which.most)
+      .execute()
+  const waiting = db
+    .selectFrom('agendaOffer')
+    .select('subjectId')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', 'in', ['', ...which.ids])
+    .where('agendaOffer.state', '=', 'waiting')
+  return query
+    .where('id', 'in', ['', ...which.ids])
+    .where((where) =>
+      where.or([where('state', 'in', openMatterStates).and('nature', '<>', 'consumer'), where('id', 'in', waiting)]),
+    )
+    .execute()
+}
+
+const handedOverItemsQuery = cachedQuery((db: Reader) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
+    .select(['agendaItem.id', 'agendaItem.state', 'agendaItem.secrecy', 'matter.id as matterId'])
+    .where('agendaItem.sourceSubject', 'in', matterOfferSubjects)
+    .where('matter.state', '=', 'handed-over'),
+)
+
+/** Lists the committee agenda items about matters that were handed over to HR. */
+export const listHandedOverAgendaItems = (db: Reader) => handedOverItemsQuery(db, {})
+
+export const listHandedOverAgendaOffers = (db: Reader) =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('matter', 'matter.id', 'agendaOffer.subjectId')
+    .select('matter.id as matterId')
+    .where('agendaOffer.subject', 'in', matterOfferSubjects)
+    .where('agendaOffer.state', '=', 'waiting')
+    .where('matter.state', '=', 'handed-over')
+    .execute()

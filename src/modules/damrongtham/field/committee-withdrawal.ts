@@ -1,0 +1,39 @@
+import type {Tx} from '#core'
+import {addMatterParties, listOfferedMatters, makeMatterSecret, withdrawOfferedMatter} from '#modules/committee'
+import type {AffectedPerson} from '#services/agenda-offers'
+import {disputeSubject} from '../consumer/consumer.ts'
+import {matterSubject} from '../matter/matter.ts'
+
+/**
+ * The record types under which a matter can reach a committee: the matter itself, or its consumer dispute, which has
+ * the same ID.
+ */
+export const matterOfferSubjects = [matterSubject, disputeSubject]
+
+/** Withdraws a matter's proposals and agenda items that no committee has started to discuss. */
+export async function withdrawMatterFromCommittees(tx: Tx, id: string, subjects = matterOfferSubjects): Promise<void> {
+  for (const subject of subjects) {
+    const loadOffers = () => listOfferedMatters(tx.db, subject, [id])
+    // A matter may have been proposed several times, so the list is reloaded after each withdrawal.
+    for (const at of (await loadOffers()).keys()) {
+      const offered = (await loadOffers())[at]
+      if (offered) await withdrawOfferedMatter(tx, offered)
+    }
+  }
+}
+
+/**
+ * Marks a matter's committee items as confidential, and excludes the people whom the matter concerns from their
+ * discussion.
+ */
+export async function restrictMatterAtCommittees(
+  tx: Tx,
+  id: string,
+  concerned: readonly AffectedPerson[] = [],
+): Promise<void> {
+  for (const subject of matterOfferSubjects)
+    for (const offered of await listOfferedMatters(tx.db, subject, [id])) {
+      await makeMatterSecret(tx, offered)
+      await addMatterParties(tx, offered, concerned)
+    }
+}

@@ -1,0 +1,103 @@
+// Derives a referral's state and dates from its entries, either one entry at a time or by replaying all entries after a
+// correction.
+import type {Day} from '#thai'
+import type {LinkDeadlines} from './clock.ts'
+import {isLinkAct} from './entry.ts'
+import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
+
+/** The referral columns that determine the effect of the next entry. */
+export type LinkProgress = Pick<
+  LinkTable,
+  'state' | 'receivedOn' | 'countsFrom' | 'reportedOn' | 'lastNewsOn' | 'reminders'
+>
+export type LinkProgressEntry = Pick<LinkEntryTable, 'id' | 'kind' | 'onDay' | 'dueOn' | 'onPaper'>
+
+type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
+
+/**
+ * Derives the receipt date and due date from the agency's first entry, since any reply proves receipt. Confirming late
+ * does not extend the deadline: only the centre can record a later receipt, from a document that proves it.
+ */
+function deriveReceiptChanges(
+  name: LinkActName,
+  link: LinkProgress,
+  {onDay, onPaper}: EntryDays,
+  clock: LinkDeadlines,
+): Partial<LinkTable> {
+  if (link.receivedOn !== null) return {}
+  const deemedOn = link.countsFrom ?? onDay
+  const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
+  return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+}
+
+/**
+ * Whether a manual reminder counts as the next required reminder. It does not count if it predates the agency's last
+ * update, or falls in a round that already has a reminder.
+ */
+function countsAsNextReminder({lastNewsOn, reminders}: LinkProgress, onDay: Day, clock: LinkDeadlines): boolean {
+  if (lastNewsOn === null) return true
+  const answeredUntil = reminders > 0 ? clock.nextReminder(lastNewsOn, reminders - 1) : null
+  return answeredUntil === null ? onDay >= lastNewsOn : onDay > answeredUntil
+}
+
+export function deriveLinkChanges(
+  name: LinkActName,
+  link: LinkProgress,
+  days: EntryDays,
+  clock: LinkDeadlines,
+): Partial<LinkTable> {
+  const {onDay, dueOn} = days
+  // A backdated entry from before the last update does not reset the reminder count.
+  const isNewer = onDay > (link.lastNewsOn ?? '')
+  const replyChanges = {
+    ...deriveReceiptChanges(name, link, days, clock),
+    ...(isNewer && {lastNewsOn: onDay, reminders: 0}),
+  }
+  const reportedOn = link.reportedOn ?? onDay
+  const all: Record<LinkActName, Partial<LinkTable>> = {
+    receipt: link.reminders === 0 ? replyChanges : deriveReceiptChanges(name, link, days, clock),
+    progress: replyChanges,
+    answer: {...replyChanges, state: 'answered', reportedOn},
+    'not-ours': {...replyChanges, state: 'not-ours', reportedOn},
+    accepted: {state: 'checked'},
+    more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
+    reminded: countsAsNextReminder(link, onDay, clock) ? {reminders: link.reminders + 1} : {},
+    ended: {state: 'ended'},
+    disclosed: {informant: 'needed'},
+    revealed: {},
+  }
+  return all[name]
+}
+
+/** Returns the state and dates of a referral whose letter has just been sent. */
+export function buildSentLinkColumns(sentOn: Day, clock: LinkDeadlines) {
+  const countsFrom = clock.deemedOn(sentOn)
+  return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
+}
+
+/** Returns the changes that a stored entry makes to its referral. */
+export function replayLinkEntry(
+  link: LinkProgress,
+  {kind, onDay, dueOn, onPaper}: LinkProgressEntry,
+  clock: LinkDeadlines,
+): Partial<LinkTable> {
+  if (kind === 'reminder') return {reminders: link.reminders + 1}
+  if (kind === 'dissolved') return {state: 'not-ours', lastNewsOn: onDay}
+  if (!isLinkAct(kind)) return kind === 'moved' ? {} : {state: 'ended'}
+  return deriveLinkChanges(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
+}
+
+/**
+ * Replays a referral's entries, oldest first, to derive its state and dates. `lapsed` lists the centre's reviews of an
+ * answer that no longer exists.
+ */
+export function deriveLinkProgress(start: LinkTable, entries: readonly LinkEntryTable[], clock: LinkDeadlines) {
+  const link: LinkTable = {...start, receivedOn: null, reportedOn: null, reminders: 0}
+  const lapsed: LinkEntryTable[] = []
+  for (const entry of entries) {
+    if ((entry.kind === 'accepted' || entry.kind === 'more') && link.state === 'sent') lapsed.push(entry)
+    else Object.assign(link, replayLinkEntry(link, entry, clock))
+  }
+  const {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders} = link
+  return {course: {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders}, lapsed}
+}

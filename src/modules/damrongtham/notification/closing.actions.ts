@@ -1,0 +1,153 @@
+import type {Deps, ReasonOnlyInput, Tx} from '#core'
+import {conflict, invalid, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {addMatterBars, raiseMatterAlert} from '../concern/concern.actions.ts'
+import {listMatterBars} from '../concern/concern.store.ts'
+import {disputeEndingOutcomes} from '../consumer/consumer.ts'
+import {loadNextDisputeStep} from '../consumer/under-way.ts'
+import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
+import {reassignLeadingMatter} from '../joining/joining.actions.ts'
+import {addMatterNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {type MatterOutcome, matterSubject} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
+import {
+  listPetitionerChannels,
+  problemIf,
+  redactOtherPetitioners,
+  savePetitionerNotification,
+  voidMatterResults,
+  wasPetitionerNotified,
+} from './notification.actions.ts'
+import type {MatterClosingInput} from './notification.fields.ts'
+import {findResultNotification} from './notification.store.ts'
+import {
+  closingRestrictionKey,
+  listClosingOutcomes,
+  matterClosingPermission,
+  type PetitionerChannel,
+  thai,
+} from './notification.ts'
+
+export type MatterEnding = {
+  outcome: MatterOutcome
+  words: string | null
+  elsewhere: string | null
+  closedOn?: Day | null
+}
+
+const needsNoText = (outcome: MatterOutcome, hasResult: boolean) =>
+  outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
+
+export const validateMatterEnding = (
+  {outcome, words: text, elsewhere}: MatterEnding,
+  hasResult: boolean,
+): Problem[] => [
+  ...problemIf('words', 'closing.problem.why', text === null && !needsNoText(outcome, hasResult)),
+  ...problemIf(
+    'elsewhere',
+    'closing.problem.where',
+    elsewhere === null && ['not-solved', 'referred'].includes(outcome),
+  ),
+]
+
+/**
+ * Validates the closing form and closes the matter with the chosen outcome.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
+export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterClosingInput) {
+  const matter = await matters.lockForUpdate(tx, id, 'edit', input.version)
+  tx.require(matterClosingPermission(matter), matterSubject, matter)
+  const ends = listClosingOutcomes(matter)
+  if (!ends.includes(input.outcome))
+    throw conflict(
+      `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : closingRestrictionKey(matter)}`,
+    )
+  const isMediated = ['invitation', 'record', 'agreement'].includes((await loadNextDisputeStep(tx.db, id)) ?? '')
+  const {closedOn} = input
+  const problems = [
+    ...problemIf(
+      'closedOn',
+      'telling.problem.day',
+      !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
+    ),
+    // A dispute that mediation did not settle must go to the sub-committee, so it cannot be closed as unsolved.
+    ...problemIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
+    ...validateMatterEnding(input, (await findResultNotification(tx.db, id)) !== undefined),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  // The public page shows the closing text from now on, so a petitioner who uses that page counts as notified.
+  await endMatter(
+    tx,
+    deps,
+    matter,
+    input,
+    (await listPetitionerChannels(deps, tx.db, matter)).includes('page') ? 'page' : null,
+  )
+}
+
+/**
+ * Closes a matter that the caller has locked. If `channel` is set, a new result is also recorded as a notification to
+ * the petitioner.
+ */
+export async function endMatter(
+  tx: Tx,
+  deps: Deps,
+  matter: MatterTable,
+  ending: MatterEnding,
+  channel: PetitionerChannel | null,
+  more: {reason?: string} = {},
+) {
+  const {outcome, elsewhere} = ending
+  const closedOn = ending.closedOn ?? tx.today
+  const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
+  const redacted = await redactOtherPetitioners(tx, deps, matter, text)
+  // Closing detaches a joined matter from its lead. It still concerns the same people, so the access bars are copied.
+  if (matter.state === 'joined') await addMatterBars(tx, matter, await listMatterBars(tx.db, matter.id))
+  if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
+    await reassignLeadingMatter(tx, deps.keys, matter, closedOn)
+  await matters.change(tx, matter, {state: 'closed', outcome, closedOn, joinedToId: null}, 'closed', more)
+  if (disputeEndingOutcomes.includes(outcome)) await withdrawMatterFromCommittees(tx, matter.id)
+  if (text === '') return
+  const result = await findResultNotification(tx.db, matter.id)
+  if (result && (await wasPetitionerNotified(tx.db, matter.id, redacted))) return
+  const isNews = !needsNoText(outcome, result !== undefined)
+  if (result && isNews) await voidMatterResults(tx, matter.id)
+  // A notification on the public page cannot be backdated, because it appears only once it is entered.
+  const toldOn = channel === 'page' ? tx.today : closedOn
+  if (channel && isNews)
+    await savePetitionerNotification(tx, deps, matter, {what: 'result', way: channel, onDay: toldOn, words: text})
+  else await addMatterNote(tx, deps, matter, {kind: 'closed', onDay: closedOn, words: redacted})
+}
+
+/**
+ * Reopens a closed matter and voids the result that the petitioner was given.
+ * @throws Refusal not-found; forbidden; conflict
+ */
+export async function reopenMatter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {words: string; reopenedOn: Day | null; version: number},
+) {
+  const matter = await matters.lockForUpdate(tx, id, 'settle', input.version)
+  if (matter.state !== 'closed') throw conflict('reopening.problem.open')
+  const onDay = input.reopenedOn ?? tx.today
+  const problems = await validateMatterActDate(tx, matter, 'reopenedOn', onDay)
+  if (problems.length > 0) throw invalid(problems)
+  await voidMatterResults(tx, id)
+  await addMatterNote(tx, deps, matter, {kind: 'reopened', onDay, words: input.words})
+  await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+  await updateMatterTimelines(tx, [id], onDay)
+}
+
+/** Ends a matter that should never have been entered. It keeps its number. @throws Refusal not-found; forbidden; conflict */
+export const matterWithdrawal = matters.withdrawal({
+  action: 'settle',
+  async apply(tx, matter, {reason}: ReasonOnlyInput, {deps}) {
+    if (matter.outcome === 'mistaken') throw conflict('centreCorrection.problem.withdrawn')
+    await endMatter(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
+    await raiseMatterAlert(tx, matter, 'concern.alert.withdrawn')
+  },
+})

@@ -1,0 +1,67 @@
+// The letter that notifies a petitioner. It is archived without the petitioner's name and address.
+
+import type {Deps, Reader} from '#core'
+import {orNotFound} from '#lib'
+import {linesToBlocks, loadOfficeNames, toDocumentView} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {formatDay} from '#thai'
+import {requireMatterAuthor} from '../letters/authorship.ts'
+import {buildMatterSignature} from '../link/signer.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
+import {findLetterNotification} from './notification.store.ts'
+import {petitionerLetterPath} from './notification.ts'
+
+const templateName = 'petitioner-letter'
+
+const subjectLabels = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
+
+const defaultWording = `
+  ตามที่ท่านได้ยื่นเรื่องต่อศูนย์ดำรงธรรม{จังหวัด} ซึ่งรับไว้เป็นเรื่องที่ {เลขที่เรื่อง} เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัดขอแจ้ง{ความคืบหน้าหรือผล} ดังนี้
+  {ข้อความที่แจ้ง}
+  จึงเรียนมาเพื่อทราบ`
+
+export async function buildPetitionerLetter(deps: Deps, db: Reader, id: string) {
+  const telling = await findLetterNotification(db, id)
+  if (!telling) return null
+  const {unit} = await loadOfficeNames(deps, db, telling.unitId)
+  const number = matterNumber(telling)
+  const about = subjectLabels[telling.what]
+  const received = formatDay(telling.receivedOn, 'th', 'long')
+  const {unitId, matterId, onDay: day} = telling
+  const {document, wording} = shippedBody({
+    kind: templateName,
+    unitId,
+    shipped: defaultWording,
+    required: {ความคืบหน้าหรือผล: about, ข้อความที่แจ้ง: linesToBlocks(telling.words)},
+    optional: {จังหวัด: unit, เลขที่เรื่อง: number, วันที่รับเรื่อง: received},
+  })
+  const model = {
+    title: `แจ้ง${about}เรื่องร้องทุกข์`,
+    crumbs: [],
+    back: matterPath(telling.matterId),
+    letter: telling.letter,
+    province: unit,
+    ...(await buildMatterSignature(deps, db, matterId, {unitId, day})),
+    date: formatDay(telling.onDay, 'th', 'long'),
+    to: `ผู้ร้อง เรื่องที่ ${number}`,
+    address: null,
+    document: toDocumentView(document),
+  }
+  return {model, wording, named: []}
+}
+
+export const petitionerLetterTemplate: DocumentTemplate = {
+  name: templateName,
+  view: 'damrongtham/telling/letter',
+  draw: buildPetitionerLetter,
+  async requireAuthor(deps, db, caller, id) {
+    const {matterId, withdrawnOn} = orNotFound(await findLetterNotification(db, id))
+    const author = await requireMatterAuthor(deps, db, caller, matterId)
+    return {...author, href: petitionerLetterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
+  },
+  // Imported lazily to avoid a cycle, because the actions import this template.
+  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
+    (await import('./notification.actions.ts')).numberPetitionerLetter(tx, deps, id, numbered),
+  hasPrivateScan: true,
+  unkept: unarchivedDocumentsQuery(templateName, 'telling', 'onDay', {way: 'letter'}),
+}

@@ -1,0 +1,13 @@
+import type {Listener} from '#core'
+import {matterSubject} from '../matter/matter.ts'
+import {voidOutdatedResults} from './notification.actions.ts'
+
+const irrelevantEventPattern = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
+
+export const outdatedResultListener: Listener = {
+  hears: [matterSubject],
+  async listen(tx, events) {
+    const ids = new Set(events.filter(({type}) => !irrelevantEventPattern.test(type)).map(({subjectId}) => subjectId))
+    if (ids.size > 0) await voidOutdatedResults(tx, [...ids])
+  },
+}

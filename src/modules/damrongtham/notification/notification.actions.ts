@@ -1,0 +1,293 @@
+import type {Deps, Reader, ReasonOnlyInput, Tx} from '#core'
+import {conflict, invalid, orNotFound, type Problem} from '#lib'
+import {archiveIssuedDocument} from '#services/documents'
+import {searchText} from '#thai'
+import type {Upload} from '#web'
+import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
+import {addMatterNote, lockEditableMatter} from '../matter/matter.actions.ts'
+import {loadPetitioner, matterNotes, matters} from '../matter/matter.store.ts'
+import {isWithdrawableNote} from '../matter/matter.ts'
+import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
+import type {MatterNoteTable, MatterTable} from '../matter/tables.ts'
+import {createPetitionerRedactor} from '../petitioner/naming.ts'
+import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
+import {petitionPortal} from '../tell/tell.portal.ts'
+import {petitionerLetterTemplate} from './letter.ts'
+import type {NotificationCorrectionInput, PetitionerNotificationInput} from './notification.fields.ts'
+import {
+  findLetterNotification,
+  findResultNotification,
+  listJoinedMatters,
+  listJoinedResultNotifications,
+  listMatterNotesByKind,
+  listNotificationWithCopies,
+  listOutdatedResultNotifications,
+  listPetitionerNotifications,
+  petitionerNotifications,
+} from './notification.store.ts'
+import {
+  listAllowedNotifications,
+  type PetitionerChannel,
+  type PetitionerFeedback,
+  type PetitionerNotificationTable,
+  petitionerChannels,
+  thai,
+} from './notification.ts'
+
+/**
+ * Lists the channels by which a matter's petitioner can be notified. The public page is included only if the petitioner
+ * chose it.
+ */
+export async function listPetitionerChannels(
+  {keys, clock}: Deps,
+  db: Reader,
+  matter: MatterTable,
+): Promise<PetitionerChannel[]> {
+  const identity = decryptPetitionerIdentity(keys, await loadPetitioner(db, matter.id))
+  const reaches = {
+    phone: Boolean(identity?.phone),
+    letter: Boolean(identity?.address),
+    page: matter.replyWay === 'page' && (await petitionPortal.isOpen({db, clock})),
+    'in-person': true,
+  }
+  return petitionerChannels.filter((channel) => reaches[channel])
+}
+
+/** Whether the matter's petitioner has already been notified with this text. */
+export const wasPetitionerNotified = async (db: Reader, matterId: string, text: string): Promise<boolean> =>
+  (await listMatterNotesByKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(text))
+
+/** Returns the text as this matter's petitioner may read it, with the petitioners of joined matters redacted. */
+export const redactOtherPetitioners = async (
+  {db}: Tx,
+  {keys}: Deps,
+  matter: MatterTable,
+  text: string,
+): Promise<string> => createPetitionerRedactor(text, await listJoinedPetitioners(db, keys, matter))(matter.id)
+
+export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
+  isSo ? [{field, message: {key}}] : []
+
+/**
+ * Validates and records that the petitioner was notified of progress or of the result.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
+export async function notifyPetitioner(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: PetitionerNotificationInput,
+): Promise<void> {
+  const {what, way, letter, alone = false, version} = input
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
+  const hasResult = (await findResultNotification(tx.db, id)) !== undefined
+  if (!listAllowedNotifications(matter, hasResult).includes(what))
+    throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
+  // While an agency's answer awaits review, a standard text is used, because free text could disclose that answer.
+  const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
+  const onDay = way === 'page' ? tx.today : input.onDay
+  const problems = [
+    ...problemIf('way', 'telling.problem.way', !(await listPetitionerChannels(deps, tx.db, matter)).includes(way)),
+    ...problemIf('onDay', 'telling.problem.day', onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today)),
+    ...problemIf('words', 'form.required', text === ''),
+    ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  if (await wasPetitionerNotified(tx.db, id, await redactOtherPetitioners(tx, deps, matter, text)))
+    throw conflict('telling.problem.twice')
+  await savePetitionerNotification(
+    tx,
+    deps,
+    matter,
+    {what, way, onDay, words: text, letter: way === 'letter' ? letter : null},
+    alone,
+  )
+}
+
+type NewNotification = Pick<PetitionerNotificationTable, 'what' | 'way' | 'onDay'> & {
+  words: string
+  letter?: string | null
+}
+
+/**
+ * Stores a notification on a locked matter and, unless `alone` is set, copies it to the joined matters. Each copy has
+ * the other petitioners' details redacted.
+ */
+export async function savePetitionerNotification(
+  tx: Tx,
+  deps: Deps,
+  matter: MatterTable,
+  {words: text, ...notification}: NewNotification,
+  alone = false,
+) {
+  const {id: matterId, unitId} = matter
+  const textOf = createPetitionerRedactor(text, await listJoinedPetitioners(tx.db, deps.keys, matter))
+  const noteId = await addMatterNote(tx, deps, matter, {
+    kind: 'told',
+    words: textOf(matterId),
+    onDay: notification.onDay,
+  })
+  const stands = Number(notification.what === 'result')
+  const id = await petitionerNotifications.add(tx, {...notification, matterId, noteId, stands}, 'told', {unitId})
+  if (notification.way === 'letter')
+    await archiveIssuedDocument(tx, deps, petitionerLetterTemplate, id, {on: notification.onDay})
+  const first = (toldOn: string | null) =>
+    toldOn !== null && toldOn < notification.onDay ? toldOn : notification.onDay
+  // Always update the matter to increase its version, so that a form open in another tab gets a conflict.
+  await matters.update(tx, await matters.locked(tx, matterId, null), {toldOn: first(matter.toldOn)})
+  for (const joined of alone ? [] : await listJoinedMatters(tx.db, matterId))
+    await copyNotificationToMatter(
+      tx,
+      deps,
+      joined.id,
+      {what: notification.what, onDay: notification.onDay, stands, words: textOf(joined.id)},
+      id,
+    )
+}
+
+type NotificationCopy = Pick<PetitionerNotificationTable, 'what' | 'onDay' | 'stands'> & {words: string}
+
+/**
+ * Copies a notification from the leading matter to a joined matter's public page. The copy remains if the matters are
+ * later separated.
+ */
+export async function copyNotificationToMatter(
+  tx: Tx,
+  deps: Deps,
+  matterId: string,
+  {what, onDay, stands, words: text}: NotificationCopy,
+  copyOfId: string | null = null,
+) {
+  const matter = await matters.locked(tx, matterId, null)
+  const isOpenResult = stands === 1 && (await findResultNotification(tx.db, matterId)) === undefined
+  if (!isOpenResult && (await wasPetitionerNotified(tx.db, matterId, text))) return
+  const noteId = await addMatterNote(tx, deps, matter, {kind: 'told', words: text, onDay})
+  const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult), copyOfId}
+  await petitionerNotifications.add(tx, row, 'told', {unitId: matter.unitId})
+  if (matter.toldOn === null) await matters.change(tx, matter, {toldOn: onDay}, 'told')
+}
+
+/**
+ * Stores the petitioner's feedback on the result of a locked matter.
+ * @throws Refusal conflict if no result was notified, or feedback is already recorded
+ */
+export async function savePetitionerFeedback(tx: Tx, matter: MatterTable, helped: PetitionerFeedback): Promise<void> {
+  const result = await findResultNotification(tx.db, matter.id)
+  if (!result) throw conflict('telling.problem.noResult')
+  if (result.helped !== null && result.helped !== 'unreached') throw conflict('telling.problem.asked')
+  await petitionerNotifications.change(tx, result, {helped}, 'asked', {unitId: matter.unitId})
+}
+
+export async function recordFeedbackWithNote(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {helped: PetitionerFeedback; words: string | null},
+) {
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
+  await savePetitionerFeedback(tx, matter, input.helped)
+  if (input.words !== null) await addMatterNote(tx, deps, matter, {kind: 'note', words: input.words})
+}
+
+export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: string, uploads: readonly Upload[]) {
+  await addMatterNote(tx, deps, await matters.lockForUpdate(tx, id, 'edit', null), {kind: 'note', words: text, uploads})
+}
+
+/** Marks the notified result of a matter, and of the matters joined to it, as no longer current. */
+export async function voidMatterResults(tx: Tx, matterId: string): Promise<void> {
+  for (const result of await listJoinedResultNotifications(tx.db, matterId))
+    await petitionerNotifications.update(tx, result, {stands: 0})
+}
+
+/**
+ * Voids the notified results of those matters that have been referred to an agency again, because they will get a new
+ * result.
+ */
+export async function voidOutdatedResults(tx: Tx, matterIds: string[]): Promise<void> {
+  for (const {matterId} of await listOutdatedResultNotifications(tx.db, matterIds))
+    await voidMatterResults(tx, matterId)
+}
+
+type NotificationChange = {
+  telling: Partial<PetitionerNotificationTable>
+  note: Partial<MatterNoteTable>
+  verb: string
+  reason: string
+}
+
+/** Updates a notification and its note, and recalculates the date on which the petitioner was first notified. */
+async function changeNotification(
+  tx: Tx,
+  row: PetitionerNotificationTable,
+  {telling, note, verb, reason}: NotificationChange,
+): Promise<void> {
+  const matter = await matters.locked(tx, row.matterId, null)
+  const more = {unitId: matter.unitId, reason}
+  const changed = await matterNotes.update(tx, await matterNotes.locked(tx, row.noteId, null), note)
+  await petitionerNotifications.change(tx, row, telling, verb, {...changed, ...more})
+  const days = (await listPetitionerNotifications(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) =>
+    withdrawnOn ? [] : onDay,
+  )
+  // Keep an earlier date, because a notification by the HR group has no row in this table.
+  if (matter.toldOn && matter.toldOn < row.onDay) days.push(matter.toldOn)
+  await matters.change(tx, matter, {toldOn: days.sort()[0] ?? null}, 'changed', more)
+}
+
+/**
+ * Withdraws a note. If the note is a notification, its copies are withdrawn too, and petitioners no longer see it.
+ * @throws Refusal not-found; forbidden; conflict
+ */
+export const matterNoteWithdrawal = matterNotes.withdrawal({
+  parent: lockEditableMatter,
+  version: 'none',
+  async apply(tx, row, {reason}: ReasonOnlyInput, {parent: {unitId}}) {
+    if (!isWithdrawableNote(row.kind)) throw conflict('centreCorrection.problem.withdrawn')
+    const note = {kind: 'mistaken'} as const
+    const own = (await listPetitionerNotifications(tx.db, [row.matterId])).find(({noteId}) => noteId === row.id)
+    if (!own) return matterNotes.change(tx, row, note, 'entry-withdrawn', {unitId, reason})
+    const telling = {withdrawnOn: tx.today, stands: 0, helped: null}
+    for (const each of await listNotificationWithCopies(tx.db, own.id))
+      await changeNotification(tx, each, {telling, note, verb: 'entry-withdrawn', reason})
+  },
+})
+
+/**
+ * Corrects a notification's date, letter number or feedback. The date is also corrected on its copies.
+ * @throws Refusal not-found; forbidden; conflict
+ */
+export const notificationCorrection = petitionerNotifications.correction({
+  parent: lockEditableMatter,
+  version: 'parent',
+  apply: (tx, own, input: NotificationCorrectionInput, {deps}) => correctNotification(tx, deps, own, input),
+})
+
+async function correctNotification(
+  tx: Tx,
+  deps: Deps,
+  own: PetitionerNotificationTable,
+  input: NotificationCorrectionInput,
+): Promise<void> {
+  if (own.withdrawnOn) throw conflict('centreCorrection.problem.withdrawn')
+  const {letter, helped, reason} = input
+  const onDay = input.onDay ?? own.onDay
+  for (const each of await listNotificationWithCopies(tx.db, own.id)) {
+    const telling = each.id === own.id ? {onDay, letter, helped} : {onDay}
+    await changeNotification(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
+  }
+  if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
+    await archiveIssuedDocument(tx, deps, petitionerLetterTemplate, own.id, {on: onDay, reason, isSamePaper: true})
+}
+
+/** Records the number and date that a letter got after it was signed. @throws Refusal forbidden; conflict; invalid */
+export async function numberPetitionerLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {letter, signedOn}: LetterNumbering,
+): Promise<void> {
+  const {matterId} = orNotFound(await findLetterNotification(tx.db, id))
+  const {receivedOn} = await lockEditableMatter(tx, matterId, null)
+  assertSignedBetween(receivedOn, signedOn)
+  const own = await petitionerNotifications.locked(tx, id, null)
+  await correctNotification(tx, deps, own, {onDay: signedOn, letter, helped: own.helped, reason: letterNumberingReason})
+}

@@ -1,0 +1,281 @@
+import {type Action, can, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {applyWording, duplicateNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {
+  buildTranslatedOptions,
+  type Ctx,
+  correctionForm,
+  field,
+  loadEntry,
+  type Routes,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
+import {actDayWithin} from '../counter/step.ts'
+import {
+  actDayField,
+  correctionPage,
+  hasUnparsedField,
+  leadWithMatterTitle,
+  matterForms,
+  matterSubpath,
+  reasonField,
+} from '../desk/matter-form.ts'
+import {listMatterLinks} from '../link/link.store.ts'
+import {isActiveLink} from '../link/link.ts'
+import {matterConsequences} from '../matter/consequences.ts'
+import {requireMatter} from '../matter/load.ts'
+import {listMatterNotes, loadPetitioner} from '../matter/matter.store.ts'
+import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
+import {decryptPetitionerIdentity, revealWindowStart} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {validateMatterActDate} from '../report/timeline.store.ts'
+import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
+import {buildPetitionerLetter, petitionerLetterTemplate} from './letter.ts'
+import {
+  addOfficerNote,
+  listPetitionerChannels,
+  matterNoteWithdrawal,
+  notificationCorrection,
+  notifyPetitioner,
+  recordFeedbackWithNote,
+} from './notification.actions.ts'
+import {
+  matterClosingFields,
+  notificationCorrectionFields,
+  petitionerFeedbackFields,
+  petitionerNotificationFields,
+  replyChannelOptions,
+  textFieldMessageKeys,
+} from './notification.fields.ts'
+import {suggestNotificationText} from './notification.page.ts'
+import {
+  findLetterNotification,
+  findResultNotification,
+  hasRevealedPetitioner,
+  listJoinedMatters,
+  listNotificationWithCopies,
+  listPetitionerNotifications,
+} from './notification.store.ts'
+import {
+  addressedLetterPath,
+  closingRestrictionKey,
+  listAllowedNotifications,
+  listClosingOutcomes,
+  matterClosingPermission,
+  maxMatterTextLength,
+  notificationCorrectionPath,
+  petitionerLetterPath,
+} from './notification.ts'
+
+/**
+ * Registers the routes for the archived letter to a petitioner and for its mailing copy. Only the mailing copy shows
+ * the name and address.
+ */
+function letterRoutes(router: Routes, deps: Deps): void {
+  router.get(petitionerLetterPath(':id', ':telling'), async (ctx) => {
+    const {tellingId, withdrawnOn} = await requirePetitionerLetter(ctx, deps, 'read')
+    const since = withdrawnOn ? [{text: translatorFor(ctx)('matter.kind.mistaken'), href: null}] : []
+    await showIssuedDocument(ctx, deps, petitionerLetterTemplate, tellingId, {since})
+  })
+  router.get(
+    addressedLetterPath(':id', ':telling'),
+    async (ctx, next) => (await showAddressedCopy(ctx, deps)) || next(),
+  )
+  const form = matterForms(router, deps, 'desk')
+  form('telling.copy', {
+    path: addressedLetterPath(':id', ':telling'),
+    load: (ctx) => requirePetitionerLetter(ctx, deps, 'edit'),
+    fields: {reason: reasonField},
+    values: (_, ctx) => ({reason: translatorFor(ctx)('telling.copy.reason')}),
+    version: ({version}) => version,
+    page: leadWithMatterTitle('telling.copy'),
+    run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
+    redirect: (_, {id, tellingId}) => addressedLetterPath(id, tellingId),
+    flash: null,
+  })
+}
+
+async function requirePetitionerLetter(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
+  const matter = await requireMatter(ctx, deps, action)
+  const telling = await findLetterNotification(deps.db, String(ctx.params.telling))
+  if (telling?.matterId !== matter.id || (telling.withdrawnOn && action === 'edit')) throw notFound()
+  return {...matter, tellingId: telling.id, withdrawnOn: telling.withdrawnOn}
+}
+
+/**
+ * Shows the addressed copy of a letter instead of the form that asks for a reason.
+ * @returns false unless the user has recently revealed the petitioner
+ */
+async function showAddressedCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const {db, keys, clock} = deps
+  const {id, tellingId} = await requirePetitionerLetter(ctx, deps, 'edit')
+  const isRevealed = await hasRevealedPetitioner(
+    db,
+    id,
+    ctx.state.caller.actor.accountId,
+    revealWindowStart(clock.now()),
+  )
+  const identity = isRevealed ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id)) : null
+  const drawn = identity && (await buildPetitionerLetter(deps, db, tellingId))
+  if (!drawn) return false
+  const {model} = await applyWording(db, petitionerLetterTemplate.name, tellingId, drawn)
+  await showDocument(ctx, deps, petitionerLetterTemplate.view, {
+    ...model,
+    to: identity.name ?? model.to,
+    address: identity.address,
+  })
+  return true
+}
+
+export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
+  const form = matterForms(router, deps, 'matter')
+  const at = (name: string) => ({
+    path: matterSubpath(':id', name),
+    version: ({version}: MatterTable) => version,
+    page: leadWithMatterTitle(name),
+  })
+  const tellableNow = async (matter: MatterTable) =>
+    listAllowedNotifications(matter, (await findResultNotification(deps.db, matter.id)) !== undefined)
+  const loadFor = (action: (matter: MatterTable) => Action<'Matter'>) => async (ctx: Ctx) => {
+    const matter = await requireMatter(ctx, deps, 'edit')
+    if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
+    return matter
+  }
+  const closable = loadFor(matterClosingPermission)
+  const settleable = loadFor(() => 'settle')
+
+  form('telling', {
+    ...at('telling'),
+    elsewhere: async (matter) => ((await tellableNow(matter)).length > 0 ? null : matterPath(matter.id)),
+    fields: petitionerNotificationFields,
+    async widgets(matter, t) {
+      const whats = await tellableNow(matter)
+      if (whats.length === 0) return {...textOnlyWidgets, what: null, alone: null, way: null, onDay: null, letter: null}
+      const channels = await listPetitionerChannels(deps, deps.db, matter)
+      const hasJoined = (await listJoinedMatters(deps.db, matter.id)).length > 0
+      const fixed = matter.state === 'answered' && {help: await suggestNotificationText(deps, matter)}
+      return {
+        what: {options: buildTranslatedOptions(whats, 'matter.told', t).map((option) => ({...option, ...fixed}))},
+        words: fixed ? null : {optional: false},
+        alone: hasJoined && whats.includes('progress') ? {} : null,
+        way: {options: replyChannelOptions(matter, channels, t)},
+        letter: channels.includes('letter') ? {} : null,
+      }
+    },
+    async values(matter) {
+      const what = (await tellableNow(matter)).at(matter.state === 'ours' ? 0 : -1)
+      return (
+        what && {
+          what,
+          words: await suggestNotificationText(deps, matter),
+          way: matter.replyWay,
+          onDay: deps.clock.today(),
+        }
+      )
+    },
+    questions: (_, {letter, onDay}) => duplicateNumberQuestions(deps.db, letter, onDay),
+    run: (tx, {id}, input, {version}) => notifyPetitioner(tx, deps, id, {...input, version}),
+  })
+  form('asking', {
+    ...at('asking'),
+    fields: petitionerFeedbackFields,
+    run: (tx, {id}, input) => recordFeedbackWithNote(tx, deps, id, input),
+  })
+  form('closing', {
+    ...at('closing'),
+    load: closable,
+    elsewhere: (matter) => (listClosingOutcomes(matter).length > 0 ? null : matterPath(matter.id)),
+    fields: matterClosingFields,
+    widgets(matter, t) {
+      const options = buildTranslatedOptions(listClosingOutcomes(matter), 'matter.outcome', t)
+      if (options.length === 0) return {...textOnlyWidgets, outcome: null, elsewhere: null, closedOn: null}
+      if (options.length > 1) return {outcome: {options}}
+      return {outcome: {options, help: `closing.problem.${closingRestrictionKey(matter)}`}, elsewhere: null}
+    },
+    run: (tx, {id}, input, {version}) => closeMatter(tx, deps, id, {...input, version}),
+  })
+  form('reopening', {
+    ...at('reopening'),
+    load: settleable,
+    elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
+    fields: {
+      words: field.textarea(maxMatterTextLength, textFieldMessageKeys('reopening')),
+      reopenedOn: actDayField('matter.field.reopenedOn'),
+    },
+    check: (input, matter) =>
+      hasUnparsedField(input)
+        ? validateMatterActDate({db: deps.db, today: deps.clock.today()}, matter, 'reopenedOn', input.reopenedOn)
+        : [],
+    run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
+  })
+  form('noting', {
+    ...at('noting'),
+    fields: {
+      words: field.textarea(maxMatterTextLength, textFieldMessageKeys('noting')),
+      files: field.files({label: 'door.files', accept: buildAcceptAttribute()}),
+    },
+    run: (tx, {id}, {words, files}) => addOfficerNote(tx, deps, id, words, files),
+  })
+
+  const editable = (ctx: Ctx) => requireMatter(ctx, deps, 'edit')
+  const loadNote = loadEntry(deps, editable, listMatterNotes, 'note')
+  const loadTelling = loadEntry(deps, editable, (db, id) => listPetitionerNotifications(db, [id]), 'telling')
+  form('mistake', {
+    path: matterSubpath(':id', 'mistake'),
+    load: (ctx) => requireMatter(ctx, deps, 'settle'),
+    ...withdrawalForm(deps, matterWithdrawal),
+    page: (matter, t) => ({...leadWithMatterTitle('mistake')(matter, t), grave: true}),
+    follows: async (db, {id}, t) => [
+      {
+        label: t('centreCorrection.openLetters'),
+        value: String((await listMatterLinks(db, id)).filter(isActiveLink).length),
+      },
+    ],
+  })
+  form('centreCorrection', {
+    path: noteWithdrawalPath(':id', ':note'),
+    async load(ctx: Ctx) {
+      const matter = await loadNote(ctx)
+      const tellings = await listPetitionerNotifications(deps.db, [matter.id])
+      return {...matter, telling: tellings.find(({noteId}) => noteId === matter.entry.id)}
+    },
+    ...withdrawalForm(deps, matterNoteWithdrawal),
+    elsewhere: ({id, entry}) => (isWithdrawableNote(entry.kind) ? null : matterPath(id)),
+    page: ({entry, telling}, t) =>
+      correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
+    follows: async (db, {id, telling}, t) => [
+      ...(await matterConsequences(deps, db, id, t)),
+      {
+        label: t('centreCorrection.readers'),
+        value: telling ? String((await listNotificationWithCopies(db, telling.id)).length) : null,
+      },
+    ],
+  })
+  form('centreCorrection', {
+    path: notificationCorrectionPath(':id', ':telling'),
+    load: loadTelling,
+    ...correctionForm(deps, notificationCorrection),
+    fields: notificationCorrectionFields,
+    adapt: ({receivedOn, entry: {way, what}}) => ({
+      // The date of a notification on the public page is set automatically, so it cannot be corrected.
+      onDay:
+        way === 'page'
+          ? null
+          : {...actDayWithin(receivedOn, deps.clock.today()), widget: notificationCorrectionFields.onDay.widget},
+      ...(way !== 'letter' && {letter: null}),
+      ...(what !== 'result' && {helped: null}),
+    }),
+    page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
+    follows: (db, {id}, t) => matterConsequences(deps, db, id, t),
+  })
+  letterRoutes(router, deps)
+}
+
+/**
+ * Widget settings that keep the text field on the form, so that the user's input is shown again even if someone else
+ * has completed the step meanwhile.
+ */
+const textOnlyWidgets = {words: {max: maxMatterTextLength, optional: false}}

@@ -1,0 +1,194 @@
+import type {ExpressionBuilder} from 'kysely'
+import {type Ability, type Database, type Reader, type RecordBatch, readBatch, visible, withEvents} from '#core'
+import type {Day} from '#thai'
+import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {matterSubject, openMatterStates} from '../matter/matter.ts'
+import type {MatterNoteTable} from '../matter/tables.ts'
+import {thai} from './notification.ts'
+
+export const petitionerNotifications = withEvents('telling', {
+  subject: matterSubject,
+  event: 'damrongtham.matter',
+  of: 'matterId',
+  own: ['recordedAt', 'recordedByName'],
+  as: {what: 'told', way: 'replyWay', letter: 'toldLetter'},
+  unlogged: ['noteId', 'stands', 'copyOfId'],
+})
+
+export const listPetitionerNotifications = (db: Reader, matterIds: string[]) =>
+  db.selectFrom('telling').selectAll().where('matterId', 'in', matterIds).orderBy('id').execute()
+
+/** Lists a notification and its copies on joined matters, including matters that have since been separated. */
+export const listNotificationWithCopies = (db: Reader, id: string) =>
+  db
+    .selectFrom('telling')
+    .selectAll()
+    .where((where) => where('id', '=', id).or('copyOfId', '=', id))
+    .where('withdrawnOn', 'is', null)
+    .orderBy('id')
+    .execute()
+
+/** Finds the notification of a matter's current result. A superseded result is not returned. */
+export const findResultNotification = (db: Reader, matterId: string) =>
+  db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
+
+/** Lists the current result notifications of a matter and of the matters joined to it. */
+export async function listJoinedResultNotifications(db: Reader, matterId: string) {
+  const ids = [matterId, ...(await listJoinedMatters(db, matterId)).map(({id}) => id)]
+  return (await listPetitionerNotifications(db, ids)).filter(({stands}) => stands === 1)
+}
+
+/** Lists the result notifications of those matters that have since been referred to an agency. */
+export const listOutdatedResultNotifications = (db: Reader, matterIds: string[]) =>
+  db
+    .selectFrom('telling')
+    .innerJoin('matter', 'matter.id', 'telling.matterId')
+    .selectAll('telling')
+    .where('telling.matterId', 'in', matterIds)
+    .where('telling.stands', '=', 1)
+    .where('matter.state', 'in', ['sent', 'answered'])
+    .execute()
+
+export const listJoinedMatters = (db: Reader, matterId: string) =>
+  db.selectFrom('matter').select(['id', 'toldOn']).where('joinedToId', '=', matterId).orderBy('id').execute()
+
+export const listMatterNotesByKind = (db: Reader, matterIds: string[], kinds: MatterNoteTable['kind'][]) =>
+  db
+    .selectFrom('matterNote')
+    .selectAll()
+    .where('matterId', 'in', matterIds)
+    .where('kind', 'in', kinds)
+    .orderBy('id')
+    .execute()
+
+export const findLetterNotification = (db: Reader, id: string) =>
+  db
+    .selectFrom('telling')
+    .innerJoin('matter', 'matter.id', 'telling.matterId')
+    .innerJoin('matterNote', 'matterNote.id', 'telling.noteId')
+    .selectAll('telling')
+    .select(['matterNote.words', 'matter.unitId', 'matter.number', 'matter.fiscalYear', 'matter.receivedOn'])
+    .where('telling.id', '=', id)
+    .where('telling.way', '=', 'letter')
+    .executeTakeFirst()
+
+/** Returns the accounts that have revealed a matter's petitioner since an instant. */
+export async function listPetitionerRevealers(db: Reader, matterId: string, since: string): Promise<string[]> {
+  const events = await db
+    .selectFrom('event')
+    .select('accountId')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', '=', matterId)
+    .where('type', '=', 'damrongtham.matter.revealed')
+    .where('at', '>=', since)
+    .execute()
+  return events.flatMap(({accountId}) => accountId ?? [])
+}
+
+export const hasRevealedPetitioner = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
+  accountId !== null && (await listPetitionerRevealers(db, matterId, since)).includes(accountId)
+
+const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
+  exists(
+    selectFrom('telling').select('telling.id').whereRef('telling.matterId', '=', 'matter.id').where('stands', '=', 1),
+  )
+
+const editableMatters = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('matter')
+    .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
+    .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
+    .select((select) => hasResult(select).as('hasResult'))
+    .where(visible(ability, 'edit', matterSubject, 'matter'))
+
+/** Lists the open matters that await triage, a notification or closing, oldest first. */
+export const listMattersAwaitingCentre = (db: Reader, ability: Ability, limit: number) =>
+  editableMatters(db, ability)
+    .where('state', 'in', openMatterStates)
+    .where((where) =>
+      where.or([
+        where('state', 'in', ['new', 'checked']),
+        where('toldOn', 'is', null).and('replyWay', '!=', 'none'),
+        where('state', '=', 'ours').and(hasResult(where)),
+      ]),
+    )
+    .orderBy('receivedOn')
+    .limit(limit)
+    .execute()
+
+/**
+ * Lists the joined matters whose petitioner has never been notified. A matter is skipped if its lead still owes a first
+ * notification, which would be copied to it.
+ */
+export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit: number) =>
+  editableMatters(db, ability)
+    .where('state', '=', 'joined')
+    .where('toldOn', 'is', null)
+    .where('replyWay', '!=', 'none')
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matter as leading')
+          .select('leading.id')
+          .whereRef('leading.id', '=', 'matter.joinedToId')
+          .where('leading.state', 'in', openMatterStates)
+          .where((where) => where('leading.toldOn', 'is not', null).or('leading.replyWay', '=', 'none')),
+      ),
+    )
+    .orderBy('receivedOn')
+    .limit(limit)
+    .execute()
+
+/**
+ * Lists the matters whose latest note is from the petitioner, and the closed matters whose petitioner has not been
+ * notified of the result.
+ */
+export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Day, limit: number) =>
+  editableMatters(db, ability)
+    .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
+    .select(['note.kind', 'note.onDay'])
+    .where('note.kind', 'in', ['added', 'closed'])
+    .where('note.onDay', '>=', since)
+    .where(isNotMistakenMatter)
+    .where((where) => {
+      const later = where
+        .selectFrom('matterNote as later')
+        .select('later.id')
+        .whereRef('later.matterId', '=', 'matter.id')
+        .whereRef('later.id', '>', 'note.id')
+      return where.or([
+        where('note.kind', '=', 'added')
+          .and('state', '!=', 'new')
+          .and(where.not(where.exists(later))),
+        where('note.kind', '=', 'closed')
+          .and('state', '=', 'closed')
+          .and('outcome', '!=', 'withdrawn')
+          .and('replyWay', '!=', 'none')
+          .and(where.not(hasResult(where as never))),
+      ])
+    })
+    .orderBy('note.onDay')
+    .limit(limit)
+    .execute()
+
+/**
+ * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR
+ * dockets.
+ */
+export function mattersToEvaluate(db: Reader, which: RecordBatch) {
+  const query = db
+    .selectFrom('matter')
+    .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
+    .select(['firstReceivedOn', 'firstToldOn', 'closedOn', 'destroyedOn'])
+    .select(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matterNote')
+          .select('matterNote.id')
+          .whereRef('matterId', '=', 'matter.id')
+          .where('kind', '=', 'sorted')
+          .where('words', '!=', thai('sorting.end.ours')),
+      ).as('hasReason'),
+    )
+    .where('state', '<>', 'handed-over')
+    .where(isNotMistakenMatter)
+  return readBatch(query, 'id', which)
+}

@@ -1,0 +1,36 @@
+// Finds the form in which a user can resolve a matter's compliance result under the rules on answering and routing
+// complaints.
+import {can, rowById} from '#core'
+import type {ResolvingFormContext, RuleSubject} from '#core/rules'
+import {canHandOverMatter, handoverPath} from '../handover/handover.ts'
+import {matterPath, matterSubject} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {canTriageMatter, triagePath} from '../triage/triage.ts'
+import {listPetitionerNotifications} from './notification.store.ts'
+import {complaintRoutingRule, notificationCorrectionPath} from './notification.ts'
+
+function routingPath(matter: MatterTable): string | null {
+  if (canTriageMatter(matter)) return triagePath(matter.id)
+  return canHandOverMatter(matter) ? handoverPath(matter.id) : null
+}
+
+/**
+ * Returns the correction form of a late notification whose date was entered by hand. Otherwise returns the form for
+ * recording a notification, which can be backdated.
+ */
+async function findAnswerPath({id, toldOn}: MatterTable, {deps, isPast}: ResolvingFormContext): Promise<string> {
+  const tellings = isPast ? await listPetitionerNotifications(deps.db, [id]) : []
+  const first = tellings.find(({onDay, way, withdrawnOn}) => onDay === toldOn && way !== 'page' && !withdrawnOn)
+  return first ? notificationCorrectionPath(id, first.id) : `${matterPath(id)}/telling`
+}
+
+export const matterResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
+  const {deps, caller, ruleId} = context
+  const matter = await rowById(deps.db, 'matter', id)
+  if (!matter) return {href: matterPath(id), isAllowed: false}
+  if (ruleId === complaintRoutingRule && matter.state === 'closed')
+    return {href: `${matterPath(id)}/reopening`, isAllowed: can(caller.ability, 'settle', matterSubject, matter)}
+  const href = ruleId === complaintRoutingRule ? routingPath(matter) : await findAnswerPath(matter, context)
+  if (!href) return null
+  return {href, isAllowed: can(caller.ability, 'edit', matterSubject, matter), role: 'centre-officer'}
+}

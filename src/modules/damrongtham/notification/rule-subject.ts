@@ -1,0 +1,76 @@
+// Applies the compliance rules on answering and routing complaints to the centre's matters.
+
+import {can, type Reader} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {complaintSubject} from '#modules/integrity'
+import {readSetting, settingRows} from '#services/settings'
+import {addDays, type Day} from '#thai'
+import {isMatterOpen, matterNumber, matterResponseDates, matterSubject} from '../matter/matter.ts'
+import {loadAnswerDeadlineCalculator} from './deadline.ts'
+import {mattersToEvaluate} from './notification.store.ts'
+import {complaintAnswerRule, complaintRoutingRule, thai} from './notification.ts'
+import {matterResolvingForm} from './resolving-forms.ts'
+
+type MatterToEvaluate = Awaited<ReturnType<typeof mattersToEvaluate>>[number]
+
+/**
+ * Finds the matters whose topic belongs to HR, and which the centre kept without a written reason. A matter that the
+ * centre worked on to its end still counts, if the topic belonged to HR on the closing date too.
+ */
+async function findMisrouted(
+  db: Reader,
+  matters: readonly MatterToEvaluate[],
+  today: Day,
+): Promise<Set<MatterToEvaluate>> {
+  const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
+  const topics = await topicsOn(today)
+  // A destroyed matter has lost its notes, so a missing reason proves nothing.
+  const suspects = matters.filter(
+    ({topic, hasReason, destroyedOn}) => topics.includes(topic ?? '') && !hasReason && !destroyedOn,
+  )
+  const misrouted = suspects.filter(isMatterOpen)
+  const finished = suspects.filter(({outcome}) => outcome === 'solved' || outcome === 'not-solved')
+  for (const [day, closed] of Map.groupBy(finished, ({closedOn}) => closedOn ?? today)) {
+    const topicsThen = await topicsOn(day)
+    misrouted.push(...closed.filter(({topic}) => topicsThen.includes(topic ?? '')))
+  }
+  return new Set(misrouted)
+}
+
+export const mattersRuleSubject: RuleSubject = {
+  subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
+  borrows: [complaintAnswerRule, complaintRoutingRule],
+  record: matterSubject,
+  keeper: 'centre-head',
+  mend: matterResolvingForm,
+  mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
+  turningDays: async (db, after) =>
+    (await settingRows(db, 'centre.hrTopics'))
+      .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
+      .flatMap((day) => (day > after ? {id: null, day} : [])),
+  async facts(deps, which) {
+    const matters = await mattersToEvaluate(deps.db, which)
+    if (matters.length === 0) return []
+    const misrouted = await findMisrouted(deps.db, matters, deps.clock.today())
+    const deadlineOf = await loadAnswerDeadlineCalculator(deps)
+    const wasWithdrawnInTime = (matter: MatterToEvaluate) =>
+      matter.outcome === 'withdrawn' && matter.toldOn === null && (matter.closedOn ?? '') <= (deadlineOf(matter) ?? '')
+    return matters.map((matter) => ({
+      id: matter.id,
+      unitId: matter.unitId,
+      label: thai('matter.title', {number: matterNumber(matter)}),
+      facts: {
+        receivedOn: matterResponseDates(matter).from,
+        reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),
+        acknowledgedOn: matterResponseDates(matter).toldOn,
+        progressToldOn: null,
+        againstOfficialUnderGovernor: misrouted.has(matter),
+        routedTo: matter.state === 'new' || matter.state === 'joined' ? null : 'damrongtham',
+        screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
+      },
+      occurrences: {
+        [complaintAnswerRule]: matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
+      },
+    }))
+  },
+}

@@ -1,0 +1,84 @@
+import type {Deps, Tx} from '#core'
+import {conflict, invalid} from '#lib'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {field, type Input, type VersionedInput} from '#web'
+import {checkboxFlag, optionalChoice} from '#web/fields'
+import {applyConcernAnswer} from '../concern/concern.actions.ts'
+import {type ConcernAnswer, concernFields} from '../concern/concern.form.ts'
+import {actDayField} from '../desk/matter-form.ts'
+import {officeListField} from '../entry/entry.fields.ts'
+import {addMatterNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterNatures} from '../matter/matter.ts'
+import {endMatter, validateMatterEnding} from '../notification/closing.actions.ts'
+import {listPetitionerChannels, problemIf} from '../notification/notification.actions.ts'
+import {matterClosingFields, textFieldMessageKeys} from '../notification/notification.fields.ts'
+import {maxMatterTextLength, petitionerChannels, thai} from '../notification/notification.ts'
+import {updateMatterTimelines, validateMatterActDate} from '../report/timeline.store.ts'
+import {canTriageMatter} from './triage.ts'
+
+export const triageFields = {
+  asksConcern: field.hidden(checkboxFlag()),
+  end: field.radios(['ours', 'advised', 'referred', 'hr'], 'sorting.end', {label: 'sorting.whose'}),
+  ...concernFields,
+  topic: officeListField([]),
+  nature: field.select(matterNatures, 'matter.nature'),
+  importance: officeListField([]),
+  urgent: field.checkbox({optional: true}),
+  words: field.textarea(maxMatterTextLength, {...textFieldMessageKeys('sorting'), optional: true}),
+  elsewhere: matterClosingFields.elsewhere,
+  way: field.custom(
+    {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},
+    optionalChoice([...petitionerChannels, 'later']),
+  ),
+  sortedOn: actDayField('matter.field.sortedOn'),
+}
+export type TriageInput = Input<typeof triageFields>
+type TriageRequest = Omit<
+  VersionedInput<typeof triageFields>,
+  'asksConcern' | 'sortedOn' | keyof typeof concernFields
+> & {
+  sortedOn?: Day | null
+}
+
+const unansweredConcern: ConcernAnswer = {bars: null, problems: []}
+
+/**
+ * Triages a matter: classifies it and records who should handle it. A matter for the HR group keeps its state until it
+ * is handed over.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
+export async function triageMatter(tx: Tx, deps: Deps, id: string, input: TriageRequest, concern = unansweredConcern) {
+  const {end, nature, topic, importance, urgent, words: text, elsewhere, version} = input
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
+  const onDay = input.sortedOn ?? tx.today
+  const ending =
+    end === 'advised' || end === 'referred' ? {outcome: end, words: text, elsewhere, closedOn: onDay} : null
+  if (!canTriageMatter(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
+  const channel = input.way === 'later' ? null : input.way
+  const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
+  const problems = [
+    ...concern.problems,
+    ...(await validateMatterActDate(tx, matter, 'sortedOn', onDay)),
+    ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
+    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && text === null),
+    ...(ending ? validateMatterEnding(ending, false) : []),
+    ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
+  ]
+  if (ending && channel && !(await listPetitionerChannels(deps, tx.db, matter)).includes(channel))
+    problems.push({field: 'way', message: {key: 'telling.problem.way'}})
+  if (problems.length > 0) throw invalid(problems)
+  if (end === 'ours')
+    await addMatterNote(tx, deps, matter, {kind: 'sorted', onDay, words: text ?? thai('sorting.end.ours')})
+  if (end === 'hr' && text !== null) await addMatterNote(tx, deps, matter, {kind: 'note', onDay, words: text})
+  const kind = {nature, topic, importance, urgent: Number(urgent)}
+  if (concern.bars) await applyConcernAnswer(tx, matter, concern.bars)
+  // A matter for the HR group is visible only to the centre until it is handed over.
+  const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: tx.today})}
+  await matters.change(tx, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted', {
+    after: {sortedOn: onDay},
+  })
+  await updateMatterTimelines(tx, [id], onDay)
+  if (ending) await endMatter(tx, deps, await matters.locked(tx, id, null), ending, channel)
+}

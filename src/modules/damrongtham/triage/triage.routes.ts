@@ -1,0 +1,119 @@
+import type {Deps, Reader} from '#core'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import type {Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {isConfirmedBar} from '../concern/concern.actions.ts'
+import {type ConcernAnswer, concernChoices, concernValues, parseConcernAnswer} from '../concern/concern.form.ts'
+import {barItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
+import {listMatterBars} from '../concern/concern.store.ts'
+import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {officeListField} from '../entry/entry.fields.ts'
+import {buildMatterChoices} from '../entry/entry.ts'
+import {handoverPath} from '../handover/handover.ts'
+import {loadCentreLists} from '../lists.ts'
+import {matterPath} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {listPetitionerChannels} from '../notification/notification.actions.ts'
+import {replyChannelOptions} from '../notification/notification.fields.ts'
+import {validateMatterActDate} from '../report/timeline.store.ts'
+import {type TriageInput, triageFields, triageMatter} from './triage.actions.ts'
+import {canTriageMatter, listTriageOutcomes, triagePath} from './triage.ts'
+
+export function triageRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
+  const form = matterForms(router, deps, 'matter')
+  form('sorting', {
+    path: triagePath(':id'),
+    elsewhere: (matter) => (canTriageMatter(matter) ? null : matterPath(matter.id)),
+    fields: triageFields,
+    async adapt(matter) {
+      const {topic, importance} = buildMatterChoices(await loadCentreLists(db, clock.today()), matter)
+      return {
+        ...(await concernChoices(deps, matter.unitId)),
+        topic: officeListField(topic),
+        importance: officeListField(importance),
+      }
+    },
+    async widgets(matter, t, {state}) {
+      const topics = (await topicsForHr()).join(', ')
+      const ends = listTriageOutcomes(matter).map((value) => ({
+        value,
+        label: t(`sorting.end.${value}`),
+        help: t(`sorting.endHelp.${value}`, {topics}),
+      }))
+      const names = barItems((await listMatterBars(db, matter.id)).filter(isConfirmedBar), t).map(({label}) => label)
+      const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
+      const channelOptions = replyChannelOptions(matter, await listPetitionerChannels(deps, db, matter), t)
+      return {
+        end: {options: ends},
+        named: {...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
+        topic: {optional: false},
+        way: {options: [...channelOptions, {value: 'later', label: t('sorting.later')}]},
+        ...(matter.state === 'ours' && !state.body.elsewhere && {elsewhere: null, way: null}),
+      }
+    },
+    async values(matter) {
+      const {nature, topic, importance, urgent, state, replyWay} = matter
+      const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
+      const end = (await topicsForHr()).includes(topic ?? '') ? 'hr' : isAdvice ? 'advised' : 'ours'
+      const channel = (await listPetitionerChannels(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
+      return {
+        end,
+        nature,
+        topic,
+        importance,
+        urgent,
+        way: channel,
+        ...concernValues(await listMatterBars(db, matter.id)),
+      }
+    },
+    version: ({version}) => version,
+    page: (matter, t) => ({
+      ...leadWithMatterTitle('sorting')(matter, t),
+      hidden: [{name: 'asksConcern', value: 'yes'}],
+    }),
+    check: async (input, matter) =>
+      hasUnparsedField(input)
+        ? [
+            ...(await readTriageConcern(db, clock.today(), matter, input)).problems,
+            ...(await validateMatterActDate({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
+          ]
+        : [],
+    async run(tx, matter, input, {version}) {
+      await triageMatter(
+        tx,
+        deps,
+        matter.id,
+        {...input, version},
+        await readTriageConcern(tx.db, tx.today, matter, input),
+      )
+      return input.end
+    },
+    redirect: redirectAfterTriage,
+    respond: (end, matter, ctx) =>
+      redirectUnlessBarred(ctx, deps, redirectAfterTriage(end, matter), `sorting.said.${end}`),
+  })
+}
+
+const redirectAfterTriage = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
+
+/**
+ * Reads from the triage form which officials the matter concerns. The web form requires an answer if none is recorded,
+ * but an API client that omits `asksConcern` may leave it open.
+ */
+async function readTriageConcern(
+  db: Reader,
+  day: Day,
+  matter: MatterTable,
+  input: Partial<TriageInput>,
+): Promise<ConcernAnswer> {
+  const settledBars = (await listMatterBars(db, matter.id)).filter(isConfirmedBar)
+  const concern = await parseConcernAnswer({db, provinceId: matter.unitId, day}, input, settledBars)
+  if (concern.bars || !input.asksConcern || input.end === 'hr') return concern
+  const isAnswered = matter.concernAskedOn !== null || settledBars.length > 0
+  return isAnswered
+    ? {bars: [], problems: []}
+    : {bars: null, problems: [problemAt('named', 'concern.problem.unanswered')]}
+}

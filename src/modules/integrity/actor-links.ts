@@ -1,0 +1,37 @@
+// The per-user lists of docket assignments and approval requests from which permissions are built. Code that changes
+// one of these lists must refresh the permissions.
+
+import type {ActorLinks, LoadActorLinks} from '#core'
+import {selectDocketActorLinks} from './actor-links.store.ts'
+
+declare module '#core' {
+  interface ActorLinkLists {
+    'integrity.duties': string[]
+    'integrity.lapsed-duties': string[]
+    'integrity.kept-papers': string[]
+    'integrity.barred-papers': string[]
+  }
+}
+
+/** The key of the list of assignment types that the user holds in any docket. */
+export const docketDutiesKey = 'integrity.duties'
+/** The key of the list of the user's expired assignments that the nightly job has not yet ended. */
+export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
+/**
+ * The keys of two lists of approval requests. The first holds the pending and recently ended requests in dockets that
+ * the user manages. The second holds the denied requests: all those in dockets from which the user is excluded, and
+ * those that the user submitted in a docket no longer assigned to them.
+ */
+export const managedRequestsKey = 'integrity.kept-papers'
+export const deniedRequestsKey = 'integrity.barred-papers'
+
+export const loadIntegrityActorLinks: LoadActorLinks = async (db, actor, day): Promise<ActorLinks> => {
+  if (actor.kind !== 'account') return {}
+  const {duties, lapsed, kept, barred} = await selectDocketActorLinks(db, actor, day)
+  return {
+    [docketDutiesKey]: duties,
+    [expiredDocketDutiesKey]: lapsed,
+    [managedRequestsKey]: kept,
+    [deniedRequestsKey]: barred,
+  }
+}

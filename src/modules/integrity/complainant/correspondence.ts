@@ -1,0 +1,105 @@
+// The steps for later correspondence with a complainant: the office's notifications and the complainant's further
+// messages.
+
+import {linesToBlocks} from '#services/approvals'
+import {type DocketState, docketStates, isFinalDocketState} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {refreshDocketAccess} from '../docket/guard.ts'
+import {alertNewBars, raiseDocketAlert} from '../docket/oversight.ts'
+import {listStepsEver} from '../docket/state.ts'
+import * as ask from '../step/ask.ts'
+import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
+import {formatDocketDocumentDate, thai} from '../step/paper.ts'
+import {defineStepKind, possibleStepIf} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+
+const listNotifiedTopics = (dossier: Dossier) =>
+  listStepsEver({...dossier, who: null}, 'told').map(({details}) => details.what)
+
+/** Returns the notification that the complainant is still owed, if any. A joined docket has no result of its own. */
+export function findOwedComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
+  const {state} = dossier.docket
+  const told = listNotifiedTopics(dossier)
+  if (isFinalDocketState(state) && state !== 'joined') return told.includes('result') ? null : 'result'
+  return told.length > 0 ? null : 'receipt'
+}
+
+/** Whether the case has a result to notify: a decision, or an order to refer it to another authority. */
+const hasResult = (state: DocketState): boolean =>
+  state === 'to-send-on' || docketStates.indexOf(state) >= docketStates.indexOf('no-grounds')
+
+const maxSentenceLength = 400
+
+const noticePhrases = {
+  receipt: 'ได้รับเรื่องของท่านไว้แล้ว และจะแจ้งความคืบหน้าให้ทราบต่อไป',
+  progress: 'ขอแจ้งความคืบหน้าดังนี้',
+  result: 'ขอแจ้งผลการพิจารณาดังนี้',
+}
+
+export const complainantNotifiedStep = defineStepKind({
+  kind: 'told',
+  area: 'complainant',
+  about: 'docket',
+  by: 'edit',
+  when: (now) =>
+    possibleStepIf(
+      now.docket.kind === 'complaint' &&
+        !(isFinalDocketState(now.docket.state) && listNotifiedTopics(now).includes('result')),
+    ),
+  letter: 'optional',
+  words: 'optional',
+  own: ['words'],
+  asks: (at) => ({
+    what: ask.singleChoice(ask.translatedChoices('complainant.what', ['receipt', 'progress', 'result']), {
+      first: findOwedComplainantNotice(at) ?? 'progress',
+    }),
+  }),
+  details(_at, {what, words: text}, refuse) {
+    if (text === null && what !== 'receipt') refuse('words', 'complainant.problem.saySomething')
+    if (text && (text.length > maxSentenceLength || text.includes('\n')))
+      refuse('words', 'complainant.problem.oneSentence', {most: maxSentenceLength})
+    return {what}
+  },
+  // The letter omits the complainant's name. The custodian writes it on the envelope.
+  paper: async (at, {details: {what}, words: text}) => ({
+    form: 'letter',
+    title: thai(`complainant.what.${what}`),
+    to: `ผู้ร้องเรียน เรื่องที่ ${at.docket.reference}`,
+    signers: await loadLetterSignatureBlock(at),
+    ...buildStepDocumentBody(at, `told.${what}`, {
+      shipped: `
+          ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัด${noticePhrases[what]}
+          {ข้อความที่แจ้ง}
+          จึงเรียนมาเพื่อทราบ`,
+      required: {วันที่รับเรื่อง: formatDocketDocumentDate(at.docket.receivedOn), ข้อความที่แจ้ง: linesToBlocks(text)},
+    }),
+  }),
+  // A premature result raises an alert: the complainant would stop asking, which would let a case manager bury the
+  // case.
+  async done(tx, at, {details}) {
+    if (details.what === 'result' && !hasResult(at.docket.state))
+      await raiseDocketAlert(tx, at, {key: 'dockets.alert.earlyResult'})
+  },
+  aside: true,
+})
+
+/**
+ * The step for information that the complainant adds by letter or telephone. Additions through the public page are
+ * recorded automatically.
+ */
+export const complainantAdditionStep = defineStepKind({
+  kind: 'added',
+  area: 'complainant',
+  about: 'docket',
+  by: 'edit',
+  when: ({docket}) => possibleStepIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
+  words: 'required',
+  files: 'optional',
+  details: () => ({}),
+  // Update the access bars, because the new text may name someone.
+  async done(tx, at) {
+    await refreshDocketAccess(tx, at.docket.id)
+    await alertNewBars(tx, at)
+  },
+  aside: true,
+})

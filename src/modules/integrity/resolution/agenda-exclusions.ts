@@ -1,0 +1,29 @@
+// An exclusion from a docket also denies access to the docket's proposed agenda items, agenda items and resolutions. It
+// applies immediately, regardless of what the meeting recorded.
+import {type ActorLinks, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
+import {listExcludedAgendaItems} from './resolution.store.ts'
+
+declare module '#core' {
+  interface ActorLinkLists {
+    'integrity.barred-offers': string[]
+    'integrity.barred-items': string[]
+  }
+}
+
+const barredOffers = 'integrity.barred-offers'
+const barredItems = 'integrity.barred-items'
+
+export const loadAgendaExclusions: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
+  if (!actor.token && !hasRole(actor, 'committee-member', 'committee-secretary')) return {}
+  const rows = await listExcludedAgendaItems(db, actor)
+  return {[barredOffers]: rows.map(({offerId}) => offerId), [barredItems]: rows.flatMap(({itemId}) => itemId ?? [])}
+}
+
+export const agendaExclusionAbilities: DefineAbilities = ({forbid, tied}) => {
+  const offers = tied(barredOffers)
+  const items = tied(barredItems)
+  if (offers.length > 0) forbid('place', 'AgendaOffer', {id: {$in: offers}})
+  if (items.length === 0) return
+  forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: items}})
+  forbid(['read', 'edit'], 'Resolution', {itemId: {$in: items}})
+}

@@ -1,0 +1,178 @@
+// Synchronises a docket with its matters before the provincial sub-commission (อ.ก.พ.), in the transaction that changes
+// either side.
+
+import type {Deps, Tx} from '#core'
+import {
+  addMatterParties,
+  listMatterRecipients,
+  listOfferedMatters,
+  type MatterRecipient,
+  type OfferedMatter,
+  withdrawOfferedMatter,
+} from '#modules/committee'
+import {invalidateAllAbilities} from '#services/accounts'
+import {docketBars, docketSteps} from '../docket/docket.store.ts'
+import {docketStepSubject} from '../docket/docket.ts'
+import type {DocketStep, Dossier} from '../docket/dossier.ts'
+import {
+  addDocketBar,
+  isBarredFromDocket,
+  isBlockedByDocketBar,
+  isSameDocketPerson,
+  loadBarReasons,
+  refreshDocketAccess,
+} from '../docket/guard.ts'
+import {lockDocket} from '../docket/lock.ts'
+import {deriveProceedingsState, findLastStep, listStepsEver} from '../docket/state.ts'
+import type {DocketBarTable} from '../docket/tables.ts'
+import {buildStepContext, writeStep} from '../step/step-write.ts'
+import {findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
+
+export async function syncResolutions(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
+  for (const id of ids) {
+    const sent = listStepsEver({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
+    for (const step of sent) {
+      const matter = async () => (await listOfferedMatters(tx.db, docketStepSubject, [step.id]))[0] as OfferedMatter
+      if (!(await matter())) continue
+      await withdrawObsoleteMatter(tx, step, await matter())
+      await recordCommitteeAnswer(tx, deps, step, await matter())
+      await excludeInvolvedMembers(tx, id, await matter())
+      await excludeRecusedMembers(tx, id, await matter())
+    }
+  }
+  await invalidateAllAbilities(tx)
+  await tx.flush()
+}
+
+async function lockCaseOfStep(tx: Tx, {docketId, accusedId}: DocketStep) {
+  const dossier = await lockDocket(tx, docketId)
+  return {...dossier, who: {id: accusedId ?? ''}}
+}
+
+/**
+ * Withdraws a matter from the sub-commission if the case no longer awaits it: the accused died or was entered in error,
+ * or a withdrawn matter reappeared on a later agenda.
+ */
+async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: OfferedMatter): Promise<void> {
+  const whose = await lockCaseOfStep(tx, sent)
+  const isAccused = whose.accused.some(({id}) => id === sent.accusedId)
+  const waits =
+    isAccused &&
+    deriveProceedingsState(whose) === 'before-committee' &&
+    findLastStep(whose, 'sent-to-committee')?.id === sent.id
+  if (!waits) await withdrawOfferedMatter(tx, matter)
+}
+
+/**
+ * Records the sub-commission's answer in the docket. If the resolution is corrected before the penalty order, the
+ * officer must record guilt and penalty again; after the order, the correction is only noted.
+ */
+async function recordCommitteeAnswer(tx: Tx, deps: Deps, sent: DocketStep, matter: OfferedMatter): Promise<void> {
+  const whose = await lockCaseOfStep(tx, sent)
+  const answer = getSubcommitteeAnswer(matter)
+  const known = findCommitteeAnswerStep(whose, sent)
+  if (!answer) return
+  // Steps from earlier releases store only the bare text of a defeated motion, so that text also counts as unchanged.
+  const item = matter.items.at(-1)
+  const isSameText = known?.words === answer.words || (!item?.instead && known?.words === item?.text)
+  if (known?.details.outcome === answer.outcome && known.letter === answer.letter && isSameText) return
+  const at = buildStepContext(tx, deps, whose, sent.accusedId)
+  if (!at.who) return
+  const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(
+    deriveProceedingsState(whose),
+  )
+  const late = !isOpen || findLastStep(whose, 'sent-to-committee')?.id !== sent.id
+  const read = findLastStep(whose, 'resolved')
+  if (read && !late) {
+    const withdrawn = {state: 'withdrawn', withdrawnReason: 'เลขานุการแก้ไขบันทึกมติของที่ประชุม'} as const
+    await docketSteps.change(tx, await docketSteps.locked(tx, read.id, null), withdrawn, 'step-withdrawn', {
+      unitId: whose.docket.unitId,
+    })
+  }
+  const {outcome, resolutionId, letter, words: text, onDay} = answer
+  const summary = [
+    {label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}},
+  ]
+  const details = {sentStepId: sent.id, outcome, resolutionId, late}
+  await writeStep(tx, at, {
+    kind: 'committee-answered',
+    details,
+    said: summary,
+    letter,
+    words: text,
+    onDay: onDay ?? tx.today,
+  })
+}
+
+async function excludePeople(
+  tx: Tx,
+  dossier: Dossier,
+  people: [MatterRecipient, DocketBarTable['why']][],
+): Promise<void> {
+  const fresh = people.filter(
+    ([person], at) =>
+      (person.accountId ?? person.officialId) !== null &&
+      !dossier.bars.some((bar) => isBlockedByDocketBar(bar, person)) &&
+      !people.slice(0, at).some(([other]) => isSameDocketPerson(other, person)),
+  )
+  for (const [person, why] of fresh) await addDocketBar(tx, dossier.docket, person, why)
+  if (fresh.length > 0) await refreshDocketAccess(tx, dossier.docket.id)
+}
+
+/**
+ * Excludes from the docket the members and secretaries who are involved in the case, and recuses them from its agenda
+ * item.
+ */
+async function excludeInvolvedMembers(tx: Tx, id: string, matter: OfferedMatter): Promise<void> {
+  const people = await listMatterRecipients(tx, matter)
+  await liftRevokedRecusals(tx, await lockDocket(tx, id), people)
+  const dossier = await lockDocket(tx, id)
+  const whys = await loadBarReasons(tx, dossier, people)
+  const concerned = people.flatMap((person, at): [MatterRecipient, DocketBarTable['why']][] =>
+    whys[at] ? [[person, whys[at]]] : [],
+  )
+  await excludePeople(tx, dossier, concerned)
+  // Relatives of the accused are left to the meeting, which detects them itself and records kinship as the ground.
+  const byKinship = await loadBarReasons(tx, {...dossier, bars: []}, people)
+  const others = people.filter(
+    ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
+  )
+  await addMatterParties(tx, matter, [...dossier.accused, ...others])
+}
+
+/**
+ * Lifts the exclusions caused by a recusal that has since been revoked. An exclusion is matched to its recusal by
+ * timestamp.
+ */
+async function liftRevokedRecusals(
+  tx: Tx,
+  {bars: all, docket}: Dossier,
+  people: readonly MatterRecipient[],
+): Promise<void> {
+  for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
+    if (people.some((one) => isSameDocketPerson(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
+      await docketBars.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
+}
+
+/**
+ * Excludes recused members from the docket, so that they cannot reach it through another role, unless the case manager
+ * has readmitted them.
+ */
+async function excludeRecusedMembers(tx: Tx, id: string, matter: OfferedMatter): Promise<void> {
+  const dossier = await lockDocket(tx, id)
+  const wasLetBack = (person: MatterRecipient) =>
+    dossier.bars.some(
+      (bar) =>
+        isSameDocketPerson(bar, person) &&
+        bar.recordedAt >= (person.out ?? '') &&
+        !person.back.includes(bar.recordedAt),
+    )
+  const left = (await listMatterRecipients(tx, matter)).filter(
+    (person) => person.out !== null && !isBarredFromDocket(dossier, person) && !wasLetBack(person),
+  )
+  await excludePeople(
+    tx,
+    dossier,
+    left.map((person) => [person, 'recused']),
+  )
+}

@@ -1,0 +1,78 @@
+// Ends the access of appraisers, reviewers and indicator owners when the personnel register shows that they have left
+// or moved. They have no role assignment that could expire, and finished records still name them.
+import {type Abilities, type ActorLinks, cachedQuery, type LoadActorLinks, type Reader, sqlBangkokDay} from '#core'
+import {pluckIds} from '#lib'
+import {firstMoveDateSql, isOutOfServiceOn, listMoveDates, loadServiceTimeline} from '#modules/personnel'
+import type {Day} from '#thai'
+
+declare module '#core' {
+  interface ActorLinkLists {
+    'performance.out-of-service': string[]
+    'performance.left-behind': string[]
+  }
+}
+
+const outOfService = 'performance.out-of-service'
+const leftBehind = 'performance.left-behind'
+
+/** Returns the user's official ID, or null if the user has none or has left the service. */
+export const getServingOfficialId = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
+  tied(outOfService).length > 0 ? null : actor.officialId
+
+/**
+ * Builds a permission condition that excludes the scored appraisals, segments and indicators of units from which the
+ * user has moved.
+ */
+export const excludeFormerUnitRecords = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
+  tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}
+
+type OfficialOnDate = {officialId: string; day: Day}
+
+const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: OfficialOnDate) =>
+  db
+    .selectFrom('appraisal')
+    .select('id')
+    .where((is) =>
+      is('assessorId', '=', officialId).or(
+        is.or({reviewerId: officialId, upperId: officialId}).and('state', 'not in', ['scored', 'forwarded']),
+      ),
+    )
+    .where(
+      ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
+      '<=',
+      day,
+    )
+    .unionAll(
+      db
+        .selectFrom('appraisalShare as share')
+        .select('id')
+        .where('assessorId', '=', officialId)
+        .where(
+          ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
+          '<=',
+          day,
+        ),
+    )
+    .unionAll(
+      db
+        .selectFrom('indicator')
+        .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+        .select('indicator.id')
+        .where('ownerOfficialId', '=', officialId)
+        .where(
+          ({ref}) =>
+            firstMoveDateSql(officialId, sqlBangkokDay(db, ref('indicator.recordedAt')), ref('agreement.unitId')),
+          '<=',
+          day,
+        ),
+    ),
+)
+
+export const loadPerformanceActorLinks: LoadActorLinks = async (db, {officialId}, day): Promise<ActorLinks> => {
+  if (officialId === null) return {}
+  const timeline = await loadServiceTimeline(db, officialId, 'recorded')
+  if (isOutOfServiceOn(timeline, day)) return {[outOfService]: [officialId]}
+  return listMoveDates(timeline).length > 0
+    ? {[leftBehind]: pluckIds(await queryFormerUnitRecords(db, {officialId, day}))}
+    : {}
+}

@@ -1,0 +1,130 @@
+// Selects the appraisal round that a page shows, and determines which of its data the user may see.
+import {type Caller, can, canSome, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, getPageReader, idParam, type PageReader, pageHead, parseQueryParams} from '#web'
+import {appraisalsPath, roundSubject} from '../round/round.ts'
+import {type CalibrationQuery, parseCalibrationQuery, screeningSubject} from './calibration.ts'
+import {type CalibrationRound, listCalibrationRounds} from './calibration-rounds.store.ts'
+
+export type CalibrationRoundSelection = {
+  asked: CalibrationQuery
+  /** The selected round, or null if no round has appraisals yet. */
+  round: CalibrationRound | null
+  rounds: readonly CalibrationRound[]
+  /**
+   * Whether the reader may see the scores of the whole round, as the screening committee does. Others see those of
+   * their offices.
+   */
+  screens: boolean
+}
+
+/** Whether a page shows a round's progress or its results. */
+export type CalibrationPageKind = 'progress' | 'results'
+
+/**
+ * Selects the round named in the query. The default is the user's latest relevant round that has ended, or else the
+ * latest round. For progress pages, an ended round is preferred only until its acknowledgement deadline.
+ * @throws Refusal not-found if the requested round does not exist or the user may not see it.
+ */
+export async function selectCalibrationRound(
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
+  {ability}: Pick<Caller, 'ability'>,
+  query: Readonly<Record<string, string>>,
+  about: CalibrationPageKind,
+): Promise<CalibrationRoundSelection> {
+  const params = parseCalibrationQuery(query)
+  const rounds = await listCalibrationRounds(db, ability, params.round)
+  const today = clock.today()
+  const isDefaultRound = ({endsOn, acknowledgedBy}: CalibrationRound) =>
+    endsOn < today && (about === 'results' || today <= acknowledgedBy)
+  const usual = params.round === null ? await listDefaultRounds(db, ability, rounds) : []
+  const round = usual.find(isDefaultRound) ?? usual[0] ?? rounds[0] ?? null
+  if (round && !rounds.some(({id}) => id === round.id)) rounds.push(round)
+  if ((query.round ?? '') !== '' && round?.id !== query.round) throw notFound()
+  return {asked: params, round, rounds, screens: round !== null && canSeeWholeRound(ability, round)}
+}
+
+/**
+ * Lists the rounds that can be the user's default: those of the province and, for agency staff, those of their agency.
+ * Falls back to all recent rounds.
+ */
+async function listDefaultRounds(db: Deps['db'], ability: Caller['ability'], latest: CalibrationRound[]) {
+  const follows = (unitId: string) => can(ability, 'follow', 'Appraisal', {unitId})
+  const usual = latest.filter(
+    ({unitId, provinceId}) => unitId === provinceId || (follows(unitId) && !follows(provinceId)),
+  )
+  if (usual.length > 0) return usual
+  const earlier = await listCalibrationRounds(db, ability, null, {provincial: true})
+  return earlier.length > 0 ? earlier : latest
+}
+
+const canSeeWholeRound = (
+  ability: Caller['ability'],
+  {committeeId, committeeUnitId, unitId}: CalibrationRound,
+): boolean => committeeId !== null && can(ability, 'read', screeningSubject, {committeeId, committeeUnitId, unitId})
+
+export const canSeeRoundScores = (
+  ability: Caller['ability'],
+  {screens: all}: Pick<CalibrationRoundSelection, 'screens'>,
+): boolean => all || canSome(ability, 'calibrate', 'Appraisal')
+
+export const canSeeAppraisalProgress = (ability: Caller['ability']): boolean => canSome(ability, 'follow', 'Appraisal')
+
+export type CalibrationContext = CalibrationRoundSelection & {reader: PageReader}
+
+export async function loadCalibrationContext(
+  ctx: Ctx,
+  deps: Deps,
+  about: CalibrationPageKind,
+): Promise<CalibrationContext> {
+  return {
+    ...(await selectCalibrationRound(deps, ctx.state.caller, parseQueryParams(ctx), about)),
+    reader: getPageReader(ctx, deps),
+  }
+}
+
+/**
+ * Loads the round identified in the URL.
+ * @throws Refusal not-found if the user may not see it.
+ */
+export async function requireCalibrationRound(ctx: Ctx, deps: Deps): Promise<CalibrationRound> {
+  const id = idParam(ctx)
+  const [round] = await listCalibrationRounds(deps.db, ctx.state.caller.ability, id)
+  if (round?.id !== id) throw notFound()
+  return round
+}
+
+/**
+ * Loads the round identified in the URL, and checks that the user may edit it.
+ * @throws Refusal not-found or forbidden.
+ */
+export async function requireEditableCalibrationRound(ctx: Ctx, deps: Deps): Promise<CalibrationRound> {
+  const round = await requireCalibrationRound(ctx, deps)
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
+  return round
+}
+
+/**
+ * Loads the context of a page that shows scores.
+ * @throws Refusal not-found if the user may see no scores, so that their existence is not revealed.
+ */
+export async function loadScoresContext(ctx: Ctx, deps: Deps): Promise<CalibrationContext> {
+  const reading = await loadCalibrationContext(ctx, deps, 'results')
+  if (!canSeeRoundScores(ctx.state.caller.ability, reading)) throw notFound()
+  return reading
+}
+
+/** Builds the empty page that replaces a calibration page while no round has appraisals. */
+export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours', {t}: PageReader) {
+  return {
+    ...pageHead(t(`calibration.${page}.title`), {label: t('appraisalRound.many'), href: appraisalsPath}),
+    items: [],
+    next: null,
+    total: 0,
+    empty: {
+      why: t('calibration.noRound'),
+      todo: t('calibration.noRoundTodo'),
+      action: {label: t('appraisalRound.many'), href: appraisalsPath},
+    },
+  }
+}

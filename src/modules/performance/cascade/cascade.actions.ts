@@ -1,0 +1,104 @@
+// Cascades an indicator (ถ่ายทอดตัวชี้วัด): copies it from a higher agreement into lower agreements, linked to the
+// original.
+import type {Tx} from '#core'
+import {conflict, invalid, newId, notFound, type Problem} from '#lib'
+import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
+import {findVisibleAgreement} from '../agreement/agreement.store.ts'
+import {parseAgreementPeriods} from '../agreement/agreement.ts'
+import {formatWeight, fullWeight} from '../decimal.ts'
+import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
+import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
+import {findVisibleIndicator, indicatorEvents} from '../indicator/indicator.store.ts'
+import {weightsTotal} from '../indicator/indicator.ts'
+import {parsePeriodTargets, serialisePeriodTargets} from '../indicator/measurement.ts'
+import {indicatorPath} from '../indicator/result.ts'
+import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {saveCascadedWeight} from './negotiation.store.ts'
+
+export const cascadeIndicatorPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
+
+/** Returns true if `level` is lower than `above`. Indicators cascade only downwards, which prevents cycles. */
+export const isLowerAgreementLevel = (level: AgreementLevel, above: AgreementLevel): boolean =>
+  agreementLevels.indexOf(level) > agreementLevels.indexOf(above)
+
+/** The IDs of the agreements to which an indicator is cascaded, and its weight in each of them. */
+type CascadeInput = {agreements: readonly string[]; weight: number}
+
+const stripWhitespace = (name: string): string => name.replace(/\s/g, '')
+
+/**
+ * Adds the indicator to each of the agreements with this weight. An agreement that already has an indicator of that
+ * name keeps it and is linked to the higher one. Targets are copied if the scale is the same.
+ * @throws Refusal not-found, forbidden, conflict; invalid at `weight`: the weights would exceed 100
+ */
+export async function cascadeIndicator(tx: Tx, indicatorId: string, {agreements, weight}: CascadeInput): Promise<void> {
+  const parent = await findVisibleIndicator(tx.db, tx.ability, indicatorId)
+  const above = parent && (await findVisibleAgreement(tx.db, tx.ability, parent.agreementId))
+  if (!parent || !above) throw notFound()
+  const drafts: AgreementDraft[] = []
+  for (const id of agreements) drafts.push(await lockAgreementDraft(tx, id))
+  const problems = drafts.flatMap((draft) => validateTotalWeight(draft, parent, weight))
+  if (problems.length > 0) throw invalid(problems)
+  for (const draft of drafts) {
+    const {agreement, indicators: rows} = draft
+    if (agreement.fiscalYear !== above.fiscalYear || !isLowerAgreementLevel(agreement.level, above.level))
+      throw conflict('cascade.problem.notBelow')
+    const same = findMatchingIndicator(draft, parent)
+    const cascaded = same
+      ? {...same, parentId: parent.id, weight, version: same.version + 1}
+      : copyIndicator(tx, parent, above, agreement, {weight, number: rows.length + 1})
+    await saveDraftIndicators(
+      tx,
+      draft,
+      same ? rows.map((each) => (each === same ? cascaded : each)) : [...rows, cascaded],
+    )
+    await saveCascadedWeight(tx.db, agreement.id, parent.id, weight)
+    recordIndicatorCascaded(tx, agreement, cascaded)
+  }
+}
+
+export const recordIndicatorCascaded = (tx: Tx, {id, unitId}: AgreementTable, cascaded: IndicatorTable) =>
+  tx.record({
+    type: 'performance.indicator.handed-on',
+    subject: 'Agreement',
+    subjectId: id,
+    unitId,
+    after: indicatorEvents.fieldsOf(cascaded),
+  })
+
+const findMatchingIndicator = ({indicators}: AgreementDraft, {id, name}: IndicatorTable): IndicatorTable | undefined =>
+  indicators.find((each) => each.parentId === id || stripWhitespace(each.name) === stripWhitespace(name))
+
+function validateTotalWeight(draft: AgreementDraft, parent: IndicatorTable, weight: number): Problem[] {
+  const others = draft.indicators.filter((each) => each !== findMatchingIndicator(draft, parent))
+  const total = weightsTotal(others) + weight
+  if (total <= fullWeight) return []
+  const values = {name: draft.agreement.makerPost || draft.agreement.makerName, total: formatWeight(total)}
+  return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
+}
+
+function copyPeriodTargets(parent: IndicatorTable, periods: readonly number[]): string | null {
+  const {prorated, own} = parsePeriodTargets(parent)
+  const shared = Object.entries(own).filter(([period]) => periods.includes(Number(period)))
+  return serialisePeriodTargets({prorated, own: Object.fromEntries(shared)})
+}
+
+const copyIndicator = (
+  tx: Tx,
+  parent: IndicatorTable,
+  above: AgreementTable,
+  {id, scale, periods}: AgreementTable,
+  own: {weight: number; number: number},
+): IndicatorTable => ({
+  ...parent,
+  ...own,
+  id: newId(),
+  agreementId: id,
+  parentId: parent.id,
+  targets: scale === above.scale ? parent.targets : '[]',
+  periodTargets: copyPeriodTargets(parent, scale === above.scale ? parseAgreementPeriods({periods}) : []),
+  previousId: null,
+  rollUp: null,
+  ownerOfficialId: null,
+  ...buildRecordedByColumns(tx),
+})

@@ -1,0 +1,167 @@
+// Calculates agreement scores and each indicator's status within its year: whether it was reported, how close it is to
+// its target, and its trend.
+
+import {readJson} from '#lib'
+import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
+import type {FinalScore} from '../closing/closing.store.ts'
+import {fullWeight, multiplyDivideRounded, scoreInHundredths} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import {weightsTotal} from '../indicator/indicator.ts'
+import {calculateWeightedScore, highestScore, levelPoints, lowestScore} from '../indicator/score.ts'
+import type {OutdatedReport} from '../report/outdated.ts'
+import {getReportVerificationState, type VerificationState} from '../report/report.ts'
+import type {AgreementScoringData, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
+
+/**
+ * An indicator's status. `coming` means that no period has ended or its result is not due yet; `awaited` that the
+ * latest ended period has no result.
+ */
+export type IndicatorStatus = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
+
+export type IndicatorTrend = 'better' | 'worse' | 'same'
+
+/** Returns the end date of the reporting period that covers the first `months` months of a fiscal year. */
+export const getReportingPeriodEnd = (fiscalYear: number, months: number): Day =>
+  addDays(addMonths(fiscalYearStart(fiscalYear), months), -1)
+
+/** The latest period that has ended, in months; null if none has. */
+export const findLatestEndedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
+  periods.findLast((months) => getReportingPeriodEnd(fiscalYear, months) < today) ?? null
+
+/** Returns the score of a scale's middle level. An indicator that scores lower counts as behind. */
+const middleScore = (scale: AgreementScale): number => {
+  const points = levelPoints[scale]
+  return points[Math.floor(points.length / 2)] ?? 0
+}
+
+/**
+ * Determines an indicator's status from its results, which must be in period order. `ended` is the latest ended period,
+ * from `findLatestEndedPeriod`.
+ */
+export function getIndicatorStatus(
+  results: readonly YearResult[],
+  ended: number | null,
+  scale: AgreementScale,
+): IndicatorStatus {
+  const last = results.at(-1)
+  if (!last || (ended !== null && last.period < ended)) return ended === null ? 'coming' : 'awaited'
+  if (last.value === null) return 'no-data'
+  if (last.score >= highestScore(scale)) return 'full'
+  return last.score < middleScore(scale) ? 'behind' : 'on-way'
+}
+
+type Weakness = 'behind' | 'no-data'
+
+/**
+ * Returns whether the latest result is behind target or has no data, even if a later result is overdue. Returns null if
+ * neither applies.
+ */
+function findWeakness(results: readonly YearResult[], scale: AgreementScale): Weakness | null {
+  const standing = getIndicatorStatus(results, null, scale)
+  return standing === 'behind' || standing === 'no-data' ? standing : null
+}
+
+export function getIndicatorTrend(results: readonly YearResult[]): IndicatorTrend | null {
+  const [before, last] = results.slice(-2)
+  if (!before || !last) return null
+  return last.score === before.score ? 'same' : last.score > before.score ? 'better' : 'worse'
+}
+
+export type MeasuredIndicator = {
+  indicator: YearIndicator
+  results: readonly YearResult[]
+  standing: IndicatorStatus
+  /** The latest ended period, in months, to which the status refers. */
+  ended: number | null
+  weakness: Weakness | null
+  trend: IndicatorTrend | null
+  /**
+   * How much the agreement's score would lose through this indicator if the year ended now, in hundred-thousandths of a
+   * point.
+   */
+  atStake: number
+}
+
+export type ScoredAgreement = {
+  agreement: YearAgreement
+  ended: number | null
+  measured: MeasuredIndicator[]
+  /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
+  score: number | null
+  /** The score of the latest sent results, as HR has assessed them and by the targets that hold now. */
+  calculatedScore: number | null
+  final: FinalScore | null
+  /** Whether the records now give another score than the signed closing sheet. */
+  isChangedSinceClosing: boolean
+  /** The period to name beside `score`. It is null if the latest report no longer gives the signed score. */
+  scorePeriod: number | null
+  /** The latest period whose report was sent, in months. */
+  period: number | null
+  verification: VerificationState
+  outdated: OutdatedReport | null
+  /** The score in the submitted report. A signed change may have rescored the results since. */
+  sentScore: number | null
+  /** The total weight of the indicators reported as not due yet. */
+  notDue: number
+  /** The total weight of the reported indicators, in hundredths of a percent. */
+  reported: number
+  /** How many indicators have no result for the period that ended last. */
+  awaited: number
+}
+
+const none: readonly never[] = []
+
+const rounded = (score: number | null) => (score === null ? null : scoreInHundredths(score))
+
+/** Scores agreements by their latest results, in the given order. */
+export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredAgreement[] {
+  const {agreements, indicators, results} = read
+  const resultsOf = Map.groupBy(results, ({indicatorId}) => indicatorId)
+  const indicatorsOf = Map.groupBy(indicators, ({agreementId}) => agreementId)
+  const lastOf = ({id}: YearIndicator) => resultsOf.get(id)?.at(-1)
+  return agreements.map((agreement) => {
+    const {scale} = agreement
+    const ended = findLatestEndedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
+    const agreed = indicatorsOf.get(agreement.id) ?? none
+    const measured = agreed.map((indicator): MeasuredIndicator => {
+      const last = lastOf(indicator)
+      const waits = last?.score === null
+      const own = (resultsOf.get(indicator.id) ?? none).filter((row): row is YearResult => !waits && row.score !== null)
+      const score = own.at(-1)?.score ?? lowestScore(scale)
+      return {
+        indicator,
+        results: own,
+        ended,
+        standing: waits && last.period >= (ended ?? 0) ? 'coming' : getIndicatorStatus(own, ended, scale),
+        weakness: findWeakness(own, scale),
+        trend: getIndicatorTrend(own),
+        atStake: multiplyDivideRounded(indicator.weight, highestScore(scale) - score, fullWeight),
+      }
+    })
+    const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))
+    const {score, reported} = calculateWeightedScore(rows)
+    const awaited = measured.filter(({standing}) => standing === 'awaited').length
+    const [latest] = agreed.flatMap((indicator) => lastOf(indicator) ?? []).sort((a, b) => b.period - a.period)
+    const {period = null, sentScore = null} = latest ?? {}
+    const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
+    const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
+    const source = {period, verification: getReportVerificationState(latest ?? {}), outdated, sentScore, notDue}
+    const final = read.finalScores?.find(({agreementId}) => agreementId === agreement.id) ?? null
+    const isChangedSinceClosing = final !== null && rounded(final.score) !== rounded(score)
+    const closing = {final, isChangedSinceClosing, scorePeriod: isChangedSinceClosing ? null : period}
+    const scores = {score: final ? final.score : score, calculatedScore: score, ...closing}
+    return {agreement, ended, measured, reported, awaited, ...scores, ...source}
+  })
+}
+
+/**
+ * The indicators that cost an agreement the most points, the worst first. Left out are those not due yet and those with
+ * full points.
+ */
+export const rankAtRiskIndicators = (measured: readonly MeasuredIndicator[]): MeasuredIndicator[] =>
+  measured
+    .filter(({standing, atStake}) => atStake > 0 && standing !== 'coming')
+    .sort((a, b) => b.atStake - a.atStake || a.indicator.number - b.indicator.number)
+
+export const isScoredAgreementSigned = ({agreement}: ScoredAgreement) =>
+  agreement.state === 'signed' || agreement.state === 'half-signed'

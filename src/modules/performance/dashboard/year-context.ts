@@ -1,0 +1,65 @@
+// What the pages about a year's agreements read from a request: the year, the reader, and the names of units.
+
+import {canSome, type Deps} from '#core'
+import {notFound} from '#lib'
+import {unitDirectory} from '#modules/personnel'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, getPageReader, type PersonalReader, parseQueryParams} from '#web'
+import {agreementsPath, formatAgreementMakerName} from '../agreement/agreement.ts'
+import {indicatorsPath} from '../indicator/result.ts'
+import type {YearAgreement} from './year.store.ts'
+
+export type AgreementYearContext = PersonalReader & {
+  year: number
+  nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
+}
+
+/**
+ * Builds the request context for the pages on a year's agreements.
+ * @throws Refusal not-found if the user may see no agreements at all.
+ */
+export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<AgreementYearContext> {
+  const reader = getPageReader(ctx, deps)
+  const {ability, today} = reader
+  if (!canSome(ability, 'read', 'Agreement')) throw notFound()
+  const yearParam = parseQueryParams(ctx).year ?? ''
+  const directory = await unitDirectory(deps.db)
+  return {
+    ...reader,
+    year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),
+    nameOf: (agreement) => formatAgreementMakerName(agreement, directory.get(agreement.unitId)?.label),
+  }
+}
+
+export const dashboardPath = `${agreementsPath}/dashboard`
+export const coveragePath = `${agreementsPath}/coverage`
+
+const tabPaths = {
+  dashboard: dashboardPath,
+  agreements: agreementsPath,
+  coverage: coveragePath,
+  own: indicatorsPath,
+} as const
+type TabName = keyof typeof tabPaths
+
+/** The tabs between the pages of a year. Readers without a role see only the list and their own indicators. */
+export function agreementTabs(current: TabName, {actor, year, t}: Pick<AgreementYearContext, 'actor' | 'year' | 't'>) {
+  const open: TabName[] = [
+    ...(actor.grants.length > 0 ? (['dashboard', 'agreements', 'coverage'] as const) : (['agreements'] as const)),
+    ...(actor.officialId === null ? [] : (['own'] as const)),
+  ]
+  return {
+    tabsLabel: t('dashboard.tabs.label'),
+    tabs: open.map((place) => ({
+      label: t(`dashboard.tabs.${place}`),
+      href: `${tabPaths[place]}?year=${year}`,
+      current: place === current,
+    })),
+  }
+}
+
+/** Builds links to the selected fiscal year and to every year that has agreements. */
+export const buildAgreementYearLinks = (path: string, current: number, known: readonly number[]) =>
+  [...new Set([...known, current])]
+    .sort((a, b) => b - a)
+    .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))

@@ -1,0 +1,68 @@
+// Derives an official's name on a given date from the name changes in their personnel file.
+import type {Day} from '#thai'
+import {listEntriesAsOf, type PersonnelEntry, type RegisterMoment} from './entry.ts'
+
+export type OfficialNameParts = {title: string; firstName: string; surname: string}
+
+const newName = ({details}: PersonnelEntry): OfficialNameParts => ({
+  title: String(details.newTitle),
+  firstName: String(details.newFirstName),
+  surname: String(details.newSurname),
+})
+
+export const getNameBeforeChange = ({details}: PersonnelEntry): OfficialNameParts => ({
+  title: String(details.formerTitle),
+  firstName: String(details.formerFirstName),
+  surname: String(details.formerSurname),
+})
+
+/**
+ * Returns the name to display as of a moment. If no name change lies between then and today, it is the current name,
+ * which includes any corrections. Otherwise it is derived from the name changes.
+ */
+export function getDisplayNameAsOf(
+  entries: readonly PersonnelEntry[],
+  moment: RegisterMoment,
+  today: Day,
+  now: OfficialNameParts,
+): OfficialNameParts {
+  const holding = (at: RegisterMoment) =>
+    listEntriesAsOf(entries, {shape: 'succession'}, at).find(({state}) => state === 'holds')?.entry.id
+  const borne = holding(moment)
+  return borne !== undefined && borne === holding({asOf: today, knownOn: null})
+    ? now
+    : deriveNameAsOf(entries, moment, now)
+}
+
+/**
+ * The name at a moment: that of the last change before it, or else the name that the first change after it replaced.
+ */
+export function deriveNameAsOf(
+  entries: readonly PersonnelEntry[],
+  moment: RegisterMoment,
+  otherwise: OfficialNameParts,
+): OfficialNameParts {
+  const shown = listEntriesAsOf(entries, {shape: 'succession'}, moment, true)
+  const borne = shown.find(({state}) => state === 'holds')
+  if (borne) return newName(borne.entry)
+  const next = shown.findLast(({state}) => state === 'coming')
+  return next ? getNameBeforeChange(next.entry) : otherwise
+}
+
+/** Joins an official's distinct former names into one text for searching, or returns null if there are none. */
+export function buildFormerNamesSearchText(
+  entries: readonly PersonnelEntry[],
+  today: Day,
+  now: OfficialNameParts,
+): string | null {
+  const shown = listEntriesAsOf(entries, {shape: 'succession'}, {asOf: today, knownOn: null})
+  const all = shown.flatMap(({entry}) => [getNameBeforeChange(entry), newName(entry)])
+  const others = all.map(({firstName, surname}) => `${firstName} ${surname}`)
+  return (
+    [...new Set(others)]
+      .filter((name) => name !== `${now.firstName} ${now.surname}`)
+      .join(' · ')
+      .slice(0, 200)
+      .trim() || null
+  )
+}

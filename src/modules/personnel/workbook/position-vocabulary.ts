@@ -1,0 +1,119 @@
+// Vocabularies that recognise staff categories, position types, levels and statuses in workbook cells.
+import {createObjectCache} from '#lib'
+import {
+  isBlankOrDash,
+  joinThaiLineBreaks,
+  sortChoicesBySimilarity,
+  type UnknownValueError,
+  type Vocabulary,
+  wordKey,
+} from '#lib/tables'
+import {cleanText} from '#thai'
+import {formatPositionLevel, personnelTypes, readPersonnelType} from '../official/official.ts'
+import {officialStatuses} from '../official/official-status.ts'
+import {levelsByPositionType, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
+import {type CellParseResult, workbookMessage} from './read-cell.ts'
+import {readPersonnelTypeCell, readPositionTypeCell, readStatusCell} from './read-position.ts'
+
+const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
+
+function oneOf(
+  name: string,
+  words: readonly string[],
+  read: (text: string) => CellParseResult<string | null>,
+): Vocabulary {
+  const all = choicesOf(words)
+  return {
+    name,
+    all,
+    read(text) {
+      const word = read(text)
+      return word.ok ? (word.value ?? '') : {...word, choices: () => sortChoicesBySimilarity(text, all)}
+    },
+    inLine: (line) => [line.replace(/^[\d๐-๙.) ]*(?:ตำแหน่ง)?| ?\(.*\)$/g, '')].filter((text) => text && read(text).ok),
+  }
+}
+
+export const officialStatusVocabulary = oneOf('status', officialStatuses, readStatusCell)
+export const positionTypeVocabulary = oneOf('positionType', positionTypes, readPositionTypeCell)
+
+const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
+const unsupportedCategoryPattern = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
+
+export const staffCategoryVocabulary: Vocabulary = {
+  ...kinds,
+  // Do not infer the category from a title that mentions civil servants, because such lists often include other staff.
+  inTitle: (title) =>
+    /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
+  read: (value, within): string | UnknownValueError =>
+    unsupportedCategoryPattern.test(wordKey(value))
+      ? {
+          problem: workbookMessage('personnelType.notKept', {value}),
+          hint: workbookMessage('personnelType.nothingToDo'),
+          alone: true,
+        }
+      : kinds.read(value, within),
+  inLine: (line) => (unsupportedCategoryPattern.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
+}
+
+const levels = positionTypes.flatMap((type) =>
+  levelsByPositionType[type].map((level) => ({
+    type,
+    value: type + level,
+    label: formatPositionLevel(type, level) ?? level,
+  })),
+)
+
+/**
+ * The vocabulary of position levels. It passes valid text on unchanged to `readPositionLevel`, which checks the level
+ * against the row's position type.
+ */
+export const positionLevelVocabulary: Vocabulary = {
+  name: 'level',
+  all: levels.map(({value, label}) => ({value, label})),
+  read(text, within) {
+    const type = (within || null) as PositionType | null
+    const read = readPositionLevel(text, type)
+    if (read.ok || readPositionLevel(text, null).ok) return text
+    const own = levels.filter((level) => type === null || level.type === type)
+    return {...read, choices: () => sortChoicesBySimilarity(text, own), ...(type && {scope: type})}
+  },
+}
+
+const levelNamesPattern = [...levelsByPositionType.วิชาการ, ...levelsByPositionType.ทั่วไป].join('|')
+const levelAtEnd = new RegExp(
+  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${levelNamesPattern})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
+)
+
+const cachedTitles = createObjectCache<RegExp, {title: string; level: string} | null>(500)
+
+/**
+ * Splits a position title that ends in a level, such as `เจ้าพนักงานธุรการชำนาญงาน`, into title and level. Returns null
+ * if it has no level.
+ */
+export const splitTitleAndLevel = (text: string) =>
+  cachedTitles(levelAtEnd, text, () => {
+    // no title is that long, and the pattern's time grows with the square of the length
+    if (text.length > 1000) return null
+    const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(joinThaiLineBreaks(text))) ?? []
+    return title ? {title: title + aside, level: word ?? short ?? ''} : null
+  })
+
+/**
+ * Splits the level off a position title. Returns null if the title has no level, or if the separate level cell (`own`)
+ * contradicts it.
+ */
+export function splitTitleIfLevelMatches(text: string, own = '') {
+  const parts = splitTitleAndLevel(text)
+  if (!parts || isBlankOrDash(own)) return parts
+  const one = readPositionLevel(parts.level, null)
+  const other = readPositionLevel(own, null)
+  return one.ok && other.ok && one.level === other.level ? parts : null
+}
+
+/**
+ * Whether a staff category may have a level. Only civil servants do, but an unrecognised category may still turn out to
+ * mean them.
+ */
+export const mayHaveLevel = (kind: string | undefined): boolean =>
+  (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

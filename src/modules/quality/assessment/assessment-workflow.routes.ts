@@ -1,0 +1,278 @@
+// Routes for an assessment's workflow: start, send the draft, answer, conclude, report and send the results.
+
+import {type Deps, type Translate, translator} from '#core'
+import {conflict} from '#lib'
+import {auditProposalForm, loadRecordWarningNotes} from '#modules/audit'
+import {
+  draftCallout,
+  duplicateNumberQuestions,
+  originalFields,
+  showIssuedDocument,
+  signerNote,
+} from '#services/documents'
+import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
+import {problemAt} from '#web/fields'
+import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
+import {
+  groupRecommendationFields,
+  recommendationRows,
+  recommendationValues,
+  validateRecommendations,
+} from '../improvement/recommendation.fields.ts'
+import {findBand} from '../standard/bands.ts'
+import {readBands} from '../standard/edition-choice.store.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
+import {
+  adoptEdition,
+  amendAssessment,
+  concludeAssessment,
+  discardAssessment,
+  reopenAssessment,
+  startAssessment,
+} from './assessment.actions.ts'
+import {
+  assessmentDatesFields,
+  assessmentSendingFields,
+  conclusionFields,
+  discardAssessmentFields,
+  startsOnField,
+  validateConclusionDates,
+} from './assessment.fields.ts'
+import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
+import {requireVisibleAssessment} from './assessment.routes.ts'
+import {
+  acceptsOverallVerdict,
+  assessmentPath,
+  assessmentSubject,
+  assessmentsPath,
+  hasUnitBeenHeard,
+  isBeingAmended,
+  isCompleted,
+  isOpenForScoring,
+  isPastPaperAssessment,
+  isReportedOnPaper,
+  isSelfAssessment,
+} from './assessment.ts'
+import {assessmentDatesCorrection} from './assessment-dates.actions.ts'
+import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
+import {assessmentLetter, readPlanWarnings} from './assessment-letter.paper.ts'
+import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
+import {assessmentName} from './assessment-text.page.ts'
+import {incompletePracticesCallout} from './practice-rows.page.ts'
+import {returnAnswers, sendAssessmentDraft} from './practice-score.actions.ts'
+import {scoresOfAssessments} from './practice-score.store.ts'
+import {calculateAssessmentResult} from './practice-score.ts'
+import {findPreviousLetter} from './previous-letter.ts'
+import {scaleCaveat} from './scale-caveat.ts'
+
+const assessmentRoute = assessmentPath(':id')
+
+const localisedName = (row: LoadedAssessment, t: Translate) => assessmentName(row, row.lang, t)
+
+const versionAndLead = {
+  version: (row: LoadedAssessment) => row.version,
+  lead: (row: LoadedAssessment, t: Translate) => ({name: localisedName(row, t)}),
+}
+
+const buttons = [
+  ['edition', 'adopted', adoptEdition],
+  ['draft', 'draftSent', sendAssessmentDraft],
+  ['answers', 'returned', returnAnswers],
+  ['reopening', 'reopened', reopenAssessment],
+] as const
+
+export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'assessment',
+    keyOf: (name) => `assessment.${name}`,
+    load: loadAssessment(deps, 'read'),
+    above: assessmentCrumbs,
+  })
+  for (const [name, flash, change] of buttons)
+    form(name, {
+      postTo: `${assessmentRoute}/${name}`,
+      run: (tx, {id}, _, {version}) => change(tx, id, version),
+      flash: `assessment.said.${flash}`,
+    })
+  form('startForm', {
+    path: `${assessmentRoute}/start`,
+    load: loadAssessment(deps, 'edit'),
+    requireOpen({state}) {
+      if (state !== 'preparing') throw conflict('assessment.problem.state')
+    },
+    fields: {startsOn: startsOnField},
+    run: (tx, {id}, {startsOn}) => startAssessment(tx, id, startsOn ?? tx.today),
+    flash: 'assessment.said.started',
+  })
+  conclusionRoutes(router, deps)
+  form('proposal', {
+    path: `${assessmentRoute}/proposal`,
+    load: loadAssessment(deps, 'propose'),
+    requireOpen({state}) {
+      if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
+    },
+    ...auditProposalForm(assessmentApproval, assessmentSheet.name, localisedName),
+    run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
+    flash: 'audit.said.proposed',
+  })
+  form('sendingForm', {
+    path: `${assessmentRoute}/sending`,
+    load: loadAssessment(deps, 'edit'),
+    requireOpen({state}) {
+      if (state !== 'reported') throw conflict('assessment.problem.notReported')
+    },
+    fields: {...assessmentSendingFields, ...originalFields},
+    page: ({id, sentOn}, t) => ({
+      callout: sentOn ? null : draftCallout(t, assessmentLetter.name, id, `${assessmentPath(id)}/letter`),
+    }),
+    questions: ({id}, {sentLetter, sentOn}) =>
+      duplicateNumberQuestions(deps.db, sentLetter, sentOn, {kind: assessmentLetter.name, subjectId: id}),
+    values: (row) => row,
+    ...versionAndLead,
+    run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
+    flash: 'assessment.said.sent',
+  })
+  form('dates', {
+    path: `${assessmentRoute}/dates`,
+    load: loadAssessment(deps, 'edit'),
+    ...correctionForm(deps, assessmentDatesCorrection),
+    fields: assessmentDatesFields,
+    adapt: (row) => (isReportedOnPaper(row) ? {} : {reportedOn: null}),
+    lead: versionAndLead.lead,
+  })
+  form('amend', {
+    path: `${assessmentRoute}/revision`,
+    load: loadAssessment(deps, 'propose'),
+    fields: {reason: correctionReason},
+    ...versionAndLead,
+    run: (tx, {id}, {reason}, {version}) => amendAssessment(tx, id, reason, version),
+  })
+  form('dropAmendment', {
+    path: `${assessmentRoute}/revision/removal`,
+    load: loadAssessment(deps, 'propose'),
+    ...withdrawalForm(deps, amendmentWithdrawal),
+    lead: versionAndLead.lead,
+  })
+  discardRoutes(router, deps)
+  router.get(`${assessmentRoute}/print`, (ctx) => showDocument(ctx, deps, 'print'))
+  router.get(`${assessmentRoute}/letter`, (ctx) => showDocument(ctx, deps, 'letter'))
+}
+
+function conclusionRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const group = {
+    messages: 'assessment',
+    keyOf: () => 'assessment.conclusionForm',
+    load: loadAssessment(deps, 'conclude'),
+    above: assessmentCrumbs,
+  }
+  formGroup(
+    router,
+    deps,
+    group,
+  )('conclusionForm', {
+    path: `${assessmentRoute}/conclusion`,
+    requireOpen(row) {
+      if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
+      if (!hasUnitBeenHeard(row)) throw conflict('assessment.problem.notHeard')
+    },
+    fields: conclusionFields,
+    adapt: async (row, ctx) => ({
+      recommendations: recommendationRows(await listAssessmentImprovements(db, row.id), ctx),
+      ...(isBeingAmended(row) && {completedOn: null, improvementPlanOn: null, reportedOn: null}),
+    }),
+    widgets: (row) => ({
+      verdict: {optional: isSelfAssessment(row)},
+      improvementPlanOn: row.onPaper ? {} : null,
+      reportedOn: isPastPaperAssessment(row, clock.today()) ? {} : null,
+    }),
+    values: async (row) => ({
+      ...recommendationValues(await listAssessmentImprovements(db, row.id)),
+      verdict: row.verdict,
+      summary: row.summary,
+      completedOn: isPastPaperAssessment(row, clock.today()) ? row.dueOn : clock.today(),
+    }),
+    ...versionAndLead,
+    page: (row, t) => (isSelfAssessment(row) || row.onPaper ? {} : {verb: t('assessment.conclusionForm.sign')}),
+    view: 'quality/assessment/conclusion',
+    // The page first shows the total of the scores, or what still prevents the conclusion.
+    async model(row, {page, form}, ctx) {
+      const t = translatorFor(ctx)
+      const by = requireStandardsEdition(row.edition)
+      const scores = await scoresOfAssessments(db, [row.id])
+      const result = calculateAssessmentResult(scores, by.scale)
+      const band = result && findBand(await readBands(db, row.unitId, by), result.percent)?.[row.lang]
+      return {
+        ...(await page()),
+        ...groupRecommendationFields(form),
+        lacks: acceptsOverallVerdict(row, scores, clock.today())
+          ? null
+          : incompletePracticesCallout({row, by, scores}, t),
+        result:
+          result &&
+          t(band ? 'assessment.wouldBe' : 'assessment.total', {percent: result.percent.toFixed(1), band: band ?? ''}),
+      }
+    },
+    check(input, row, ctx) {
+      // An older API client may omit the `verdict` field. The report then has no verdict.
+      const lacksVerdict =
+        !isSelfAssessment(row) && ctx.state.body.verdict !== undefined && !input.verdict && !input.overall
+      return [
+        ...(lacksVerdict ? [problemAt('verdict', 'form.required')] : []),
+        ...validateConclusionDates(input, clock.today()),
+        ...validateRecommendations(input.recommendations),
+      ]
+    },
+    run: (tx, {id}, input, {version}) => concludeAssessment(tx, deps, id, {...input, version}),
+    flash: 'assessment.said.concluded',
+  })
+}
+
+/**
+ * Registers the form that deletes an assessment. The form has no `load`, because a repeated submission must still
+ * redirect to the list after the assessment is gone.
+ */
+function discardRoutes(router: Routes, deps: Deps): void {
+  const editable = loadAssessment(deps, 'edit')
+  formGroup(router, deps, {messages: 'assessment', keyOf: () => 'assessment.giveUp'})('giveUp', {
+    path: `${assessmentRoute}/removal`,
+    async requireOpen(_, ctx) {
+      if (isCompleted(await editable(ctx))) throw conflict('assessment.problem.reported')
+    },
+    fields: discardAssessmentFields,
+    async page(_, t, ctx) {
+      const row = await editable(ctx)
+      const lead = t('assessment.giveUp.lead', versionAndLead.lead(row, t))
+      return {lead, above: assessmentCrumbs(row, t), back: assessmentPath(row.id), version: row.version, grave: true}
+    },
+    run: (tx, _, {reason}, {version, param}) => discardAssessment(tx, param('id'), {reason, version}),
+    redirect: () => assessmentsPath,
+    flash: 'assessment.said.givenUp',
+  })
+}
+
+/**
+ * Shows the memorandum to the governor, or the later letter that sends the results to the Comptroller General's
+ * Department.
+ */
+async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
+  const row = await requireVisibleAssessment(ctx, deps)
+  const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
+  const text = await scaleCaveat(deps.db, row.id, translator('th'))
+  const t = translatorFor(ctx)
+  const isUnsigned = drafting || (kind === 'print' && row.state !== 'reported')
+  const planWarnings = isUnsigned ? await readPlanWarnings(deps.db, row.id) : []
+  const previous = kind === 'letter' && drafting ? await findPreviousLetter(deps.db, row) : null
+  const warnings = isUnsigned ? await loadRecordWarningNotes(ctx, deps, assessmentSubject, row.id) : []
+  const notedOn = kind === 'print' && isReportedOnPaper(row) && row.reportedOn
+  const since = [
+    ...(notedOn
+      ? [signerNote(t, {key: 'assessment.report.notedOnPaper', values: {day: notedOn}}, assessmentPath(row.id))]
+      : []),
+    ...(text ? [{text, href: null, forSigner: text}] : []),
+    ...warnings,
+    ...planWarnings.map((message) => signerNote(t, message)),
+    ...(previous ? [{text: t('assessment.report.previousLetter'), href: previous.href}] : []),
+  ]
+  await showIssuedDocument(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
+}

@@ -1,0 +1,39 @@
+// Links to the records that a collector looked at.
+
+import type {Translate} from '#core'
+import {conductRecordLinks} from '#modules/audit'
+import {assessmentPath} from '../assessment/assessment.ts'
+import type {CollectorResult, ConformanceRecords} from './collector.ts'
+
+/**
+ * The maximum number of records that are linked. Further records are only counted, and can be found on their own list
+ * page.
+ */
+const maxShown = 12
+
+const links = {
+  ...conductRecordLinks,
+  assessment: ({id, fiscalYear}: ConformanceRecords['assessment'], t: Translate) => ({
+    label: t('readiness.assessment', {year: fiscalYear}),
+    href: assessmentPath(id),
+  }),
+}
+
+type Row = CollectorResult['shows'][number]
+
+/** Builds links to the records of a collector's result. `noteOf` returns a remark to show beside a record. */
+export function linkCollectedRecords(
+  {kind}: CollectorResult,
+  rows: readonly Row[],
+  t: Translate,
+  noteOf: (row: Row) => string | null = none,
+) {
+  // The cast is safe, because a collector's result holds records of only one type.
+  const linkTo = links[kind] as (row: Row, t: Translate) => {label: string; href: string}
+  return {
+    items: rows.slice(0, maxShown).map((row) => ({...linkTo(row, t), note: noteOf(row)})),
+    more: rows.length > maxShown ? t('readiness.more', {count: rows.length - maxShown}) : null,
+  }
+}
+
+const none = () => null

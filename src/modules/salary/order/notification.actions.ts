@@ -1,0 +1,101 @@
+// The steps after the orders are issued: publishing the percentages, sending each official a letter, and sending the
+// paying office its list (SR-10).
+
+import type {Deps, Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import type {Day} from '#thai'
+import {issuedLetters, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
+import {assertDateUpToToday} from '../round/round.actions.ts'
+import {ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {listPayerUpdates, parseSentOrderIds} from './payer-updates.ts'
+import {salaryPublication} from './publication.paper.ts'
+
+/**
+ * Asserts that a round has an issued order.
+ * @returns the date of its first order.
+ * @throws Refusal conflict
+ */
+export function assertRoundOrdered({orderedOn}: SalaryRoundTable): Day {
+  if (orderedOn === null) throw conflict('salaryRound.problem.notOrdered')
+  return orderedOn
+}
+
+async function lockOrderedRound(tx: Tx, id: string, field: string, day: Day) {
+  const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
+  assertDateUpToToday(tx, field, day, assertRoundOrdered(round))
+  return round
+}
+
+export async function publishRates(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  publishedOn: Day,
+  original: OriginalInput = {},
+): Promise<void> {
+  const round = await lockOrderedRound(tx, id, 'publishedOn', publishedOn)
+  await salaryRoundEntity.change(tx, round, {publishedOn}, 'published')
+  await archiveIssuedDocument(tx, deps, salaryPublication, id, {on: publishedOn})
+  const record = {subject: 'SalaryRound', subjectId: id, unitId: round.unitId}
+  await attachSignedOriginal(tx, deps, {kind: salaryPublication.name, subjectId: id, record}, original)
+}
+
+/**
+ * Records the date of the letters that have not gone out. If all have, corrects the date of the latest letters.
+ * `ordersOf` limits both to the orders of that date.
+ */
+export async function recordSalaryLettersSent(
+  tx: Tx,
+  id: string,
+  letterSentOn: Day,
+  ordersOf: Day | null = null,
+): Promise<void> {
+  const round = await lockOrderedRound(tx, id, 'letterSentOn', letterSentOn)
+  const orderDates = new Map((await issuedLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
+  const all = await listRoundLineEditions(tx.db, id)
+  const ordered = all.filter((line) => (ordersOf ? orderDates.get(line.id) === ordersOf : line.state === 'ordered'))
+  if (ordersOf && ordered.length === 0) throw invalidField('ordersOf', 'form.choiceUnknown')
+  if (ordersOf) assertDateUpToToday(tx, 'letterSentOn', letterSentOn, ordersOf)
+  const days = ordered.map((line) => line.letterSentOn)
+  const which = days.includes(null) ? null : days.sort().at(-1)
+  const batch = ordered.filter((line) => line.letterSentOn === which)
+  // The letters of an order that was issued after this date did not go out with the earlier letters.
+  const earlier = batch.filter((line) => (orderDates.get(line.id) ?? '') <= letterSentOn)
+  const those = earlier.length > 0 ? earlier : batch
+  await updateSalaryLines(
+    tx.db,
+    those.map((line) => [line, {letterSentOn}]),
+  )
+  salaryRoundEntity.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
+}
+
+/**
+ * Asserts that a list for the paying office can be made: the round has an issued order, or orders were sent earlier,
+ * even if all have since been cancelled. Returns the list's earliest allowed date.
+ * @throws Refusal conflict
+ */
+export const assertPayerListAvailable = (round: SalaryRoundTable): Day =>
+  parseSentOrderIds(round).length > 0 ? salaryRoundDates(round).to : assertRoundOrdered(round)
+
+/**
+ * Records the date on which the list was sent to the paying office. The list covers only orders up to that date, so the
+ * step stays open if there are later orders.
+ */
+export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
+  const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
+  assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertPayerListAvailable(round))
+  const news = await listPayerUpdates(tx.db, await ordersOfRound(tx.db, id))
+  const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
+  await salaryRoundEntity.change(tx, round, {sentToPayerOn})
+  if (sent.length === news.length) return
+  const sentOrders = JSON.stringify([...new Set([...parseSentOrderIds(round), ...sent])])
+  await salaryRoundEntity.change(
+    tx,
+    await salaryRoundEntity.locked(tx, id, null),
+    {sentToPayerOn: null, sentOrders},
+    'followed',
+  )
+}

@@ -1,0 +1,142 @@
+// Recalculates salary results from the current records, at the percentages that were decided.
+import {type Deps, hasChangedFields, type Reader} from '#core'
+import {readJson} from '#lib'
+import {addDays, type Day} from '#thai'
+import type {Increase} from '../increase.ts'
+import {loadSalaryLaw} from '../law.ts'
+import type {NamedSalaryLine} from '../line/line.store.ts'
+import {deriveLineColumns, parseLineRecords, type RecordedLineFacts} from '../line/line.ts'
+import {readRoundRecords} from '../line/read-records.ts'
+import {increaseAtPercent, orderedIncrease, parsePoolTerms, rateCellKey} from '../pool/pool.ts'
+import {loadEligibilityContext} from '../round/changes.ts'
+import {listRoundPools} from '../round/round.store.ts'
+import {salaryRoundDates} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {increaseEffectiveDate, type SalaryResult} from './order.ts'
+import {loadPayRows, loadPayrollStatus, type PlannedSalaries} from './pay.store.ts'
+import {buildPayPlan, calculateEarlierArrears, findRowValidOn, isRetiringDay, prorateByMonth} from './pay-plan.ts'
+
+/** Adds to each result the official's salary rows and the pay plan that follows from the increase. */
+export async function addPayPlans<Each extends {line: NamedSalaryLine; increase: Increase}>(
+  db: Reader,
+  round: SalaryRoundTable,
+  results: readonly Each[],
+): Promise<(Each & SalaryResult)[]> {
+  const all = await loadPayRows(
+    db,
+    results.map(({line}) => line.officialId),
+    salaryRoundDates(round).to,
+  )
+  return results.map((each) => {
+    const {line, increase} = each
+    const only = {id: '', validFrom: null, salary: line.salary, supersededAt: null, action: null, salaryRoundId: null}
+    const rows = all.get(line.officialId) ?? [only]
+    return {
+      ...each,
+      rows,
+      ...buildPayPlan(rows, round.id, increaseEffectiveDate(round, line), (line.salary ?? 0) + increase.raised),
+    }
+  })
+}
+
+/**
+ * Merges a line's frozen records with the current records. A figure that has disappeared must not change an order:
+ * appraisals, for example, are destroyed after some years.
+ */
+function mergeCurrentRecords(line: NamedSalaryLine, now: string | undefined, isElsewhere: boolean): string {
+  if (now === line.recorded) return now
+  const before = parseLineRecords(line)
+  // Older releases amended a transfer as if the official had left service. Such an order is not amended again merely
+  // for its wording.
+  const isAmended = before.ends === 'left' && line.state === 'ordered'
+  if (now === undefined && isElsewhere && !isAmended)
+    return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
+  if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
+  if (line.state !== 'ordered' && line.edition === 1) return now
+  const after = readJson<RecordedLineFacts>(now)
+  after.score ??= before.score
+  after.grade ??= before.grade
+  // Older releases took leave days or leave times from the leave forms if an agency's total lacked one of them, so that
+  // figure is kept.
+  const pair = ['leaveDays', 'leaveTimes'] as const
+  if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))
+    for (const name of pair) after[name] ??= before[name]
+  for (const name of ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const)
+    if (before[name] === 0 && !after.leaveContradictions) after[name] ??= 0
+  return JSON.stringify(after)
+}
+
+/** Reads the records of these lines again. Returns a function that gives a line's `recorded` as it would be today. */
+export async function readCurrentRecords(
+  db: Reader,
+  round: SalaryRoundTable,
+  lines: NamedSalaryLine[],
+  planned?: PlannedSalaries,
+) {
+  const {people, elsewhere} = await readRoundRecords(
+    db,
+    round,
+    lines.map(({officialId}) => officialId),
+    planned,
+  )
+  const records = new Map(people.map(({officialId, recorded}) => [officialId, recorded]))
+  return (line: NamedSalaryLine): string =>
+    mergeCurrentRecords(line, records.get(line.officialId), elsewhere.has(line.officialId))
+}
+
+/**
+ * Recalculates lines from the current records. In each result, `was` is the input line, and `lacksRate` means that the
+ * pool has no percentage for the official's current position type and rating.
+ */
+export async function recalculateSalaryLines(
+  deps: Deps,
+  db: Reader,
+  round: SalaryRoundTable,
+  lines: NamedSalaryLine[],
+  planned?: PlannedSalaries,
+) {
+  if (lines.length === 0) return []
+  const currentRecord = await readCurrentRecords(db, round, lines, planned)
+  const judging = await loadEligibilityContext(deps, db, round)
+  const law = await loadSalaryLaw(deps, db, round)
+  const rates = new Map((await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolTerms(pool).rates]))
+  const results = lines.map((was) => {
+    const recorded = currentRecord(was)
+    const now = deriveLineColumns({recorded, answers: was.answers}, judging)
+    const line = {...was, recorded, ...now}
+    const percent = line.verdict === 'eligible' ? (line.ownPercent ?? rates.get(line.poolId)?.[rateCellKey(line)]) : 0
+    const stays = percent === was.percent && !hasChangedFields(was, now)
+    const increase = stays ? orderedIncrease(was) : increaseAtPercent(line, percent ?? 0, law)
+    return {was, line, increase, stays, lacksRate: percent === undefined}
+  })
+  return addPayPlans(db, round, results)
+}
+
+export type RecalculatedResult = Awaited<ReturnType<typeof recalculateSalaryLines>>[number]
+
+/**
+ * Returns functions that calculate an amendment's arrears of salary and special pay up to a date. A retiring official
+ * gets none, because the last increase counts only for the pension.
+ */
+export async function loadArrearsCalculator(db: Reader, round: SalaryRoundTable, results: readonly SalaryResult[]) {
+  const {isPaid} = await loadPayrollStatus(
+    db,
+    results.map(({line}) => line.officialId),
+  )
+  const owed = ({officialId, retires}: NamedSalaryLine, last: Day, until: Day, differenceOn: (day: Day) => number) =>
+    prorateByMonth(round.effectiveOn, last < until ? last : until, (day) =>
+      retires || !isPaid(officialId, day) ? 0 : differenceOn(day),
+    )
+  return {
+    salary: ({line, rows, steps, nextOn}: SalaryResult, until: Day) => ({
+      arrears: owed(line, nextOn && !isRetiringDay(nextOn) ? addDays(nextOn, -1) : until, until, (day) => {
+        const {due = 0, paid = 0} = findRowValidOn(steps, day) ?? {}
+        return due - paid
+      }),
+      arrearsBefore: calculateEarlierArrears(rows, round.id, increaseEffectiveDate(round, line)),
+    }),
+    special: ({line, increase}: SalaryResult, until: Day, paid: number) => ({
+      arrears: owed(line, salaryRoundDates(round).paidUntil, until, () => increase.specialPay - paid),
+    }),
+  }
+}

@@ -1,0 +1,42 @@
+import type {Deps} from '#core'
+import {type Ctx, formGroup, type Routes, translatorFor, wantsJson} from '#web'
+import {passwordFields} from '../account/account.fields.ts'
+import {addLanguageToPath, buildPublicFormView, validateSubmittedPassword} from '../form-page.ts'
+import {requireUsableLink, setPasswordByLink, unusableLinkRefusal} from '../password/password.actions.ts'
+import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
+import {tokenPattern} from './account-link.ts'
+
+/**
+ * The page of a one-time link. Opening it changes nothing, because mail programs and scanners may open the address
+ * before its owner does.
+ */
+export function accountLinkRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'identity.link', load: (ctx) => loadLinkFromRequest(ctx, deps)})('password', {
+    path: '/links/:token',
+    fields: passwordFields('first'),
+    view: 'accounts/account-link/form',
+    model({accountName, name, expiresAt}, shown, ctx) {
+      const t = translatorFor(ctx)
+      const action = addLanguageToPath(ctx, ctx.path)
+      return {...buildPublicFormView(t('identity.link.title'), shown, t), accountName, name, expiresAt, action}
+    },
+    check: (_, {accountName}, ctx) => validateSubmittedPassword(ctx, accountName),
+    async handle(_, {password}, {ctx, param}) {
+      const signed = await setPasswordByLink(deps, ctx.state.caller, param('token'), password, readBrowserInfo(ctx))
+      setSignInCookies(ctx, deps.config, signed)
+    },
+    flash: 'identity.password.set',
+  })
+}
+
+/**
+ * Loads the password setup link for the token in the URL, and switches to its owner's language. An explicit `lang` and
+ * API submissions keep their own language.
+ */
+async function loadLinkFromRequest(ctx: Ctx, deps: Deps) {
+  const {token = ''} = ctx.params
+  if (!tokenPattern.test(token)) throw unusableLinkRefusal()
+  const link = await requireUsableLink(deps, token)
+  if (ctx.query.lang === undefined && !(ctx.method === 'POST' && wantsJson(ctx))) ctx.state.lang = link.lang
+  return link
+}

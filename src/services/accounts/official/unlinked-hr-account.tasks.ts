@@ -1,0 +1,26 @@
+import {type Caller, type Deps, hasRole} from '#core'
+import type {Task} from '#services/tasks'
+import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
+import {provincialHrRoles} from '../role-grant/role-grant.ts'
+
+/**
+ * Lists a reminder for each HR account that is not linked to a personnel file. Only that link reliably stops HR staff
+ * from handling their own file. The administrator creates the link, and the chief auditor monitors this.
+ */
+export async function unlinkedHrAccountTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
+  if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
+  const unlinked = await db
+    .selectFrom('account')
+    .select(['id', 'name'])
+    .where((where) => where.and({officialId: null, closedAt: null}))
+    .where('id', 'in', selectRoleHolders(db, provincialHrRoles, clock.today()))
+    .where(({exists}) => exists(db.selectFrom('official').select('official.id')))
+    .execute()
+  return unlinked.map(({id, name}) => ({
+    label: {key: 'identity.untied.tile'},
+    about: {key: 'identity.untied.about', values: {name}},
+    href: hasRole(actor, 'administrator') ? `/accounts/${id}/person` : '/help/reference/second-person',
+    isReminder: true,
+    notice: 'none',
+  }))
+}

@@ -1,0 +1,88 @@
+import {type Caller, type Deps, transact} from '#core'
+import {invalidField, Refusal} from '#lib'
+import {accountById, findPasswordHash, updateOwnAccount} from '../account/account.store.ts'
+import {endPasswordLinks, findPasswordLinkByToken, markPasswordLinkUsed} from '../link/account-link.store.ts'
+import {passwordLinkState} from '../link/account-link.ts'
+import {endAccountSessions} from '../session/session.store.ts'
+import {addDeviceMark} from '../sign-in/known-device.ts'
+import {
+  type BrowserInfo,
+  buildOwnerCaller,
+  buildRateLimitKey,
+  type SignInResult,
+  startSession,
+  tooManyAttempts,
+} from '../sign-in/sign-in.actions.ts'
+import {clearFailedAttempts, countAttempt} from '../sign-in/sign-in-failure.store.ts'
+import {hashPassword, verifyPassword} from './password.ts'
+
+/**
+ * Builds the error for an unusable password setup link. It does not reveal whether the link is unknown, used, revoked
+ * or expired.
+ */
+export const unusableLinkRefusal = () => new Refusal('not-found', {key: 'identity.link.gone'})
+
+/**
+ * Loads a token's password setup link with its account, provided that the link can be used now.
+ * @throws Refusal not-found; conflict while the link awaits a second person's confirmation
+ */
+export async function requireUsableLink(deps: Deps, token: string) {
+  const link = await findPasswordLinkByToken(deps.db, token)
+  const state = link ? passwordLinkState(link, deps.clock.now()) : 'ended'
+  if (link && state === 'waiting') throw new Refusal('conflict', {key: 'identity.link.waits'})
+  if (!link || state !== 'open') throw unusableLinkRefusal()
+  return link
+}
+
+/** Sets the password of the link's account, uses up the link, ends all sessions and starts a new one. */
+export async function setPasswordByLink(
+  deps: Deps,
+  caller: Caller,
+  token: string,
+  password: string,
+  browser: BrowserInfo,
+): Promise<SignInResult> {
+  const link = await requireUsableLink(deps, token)
+  const passwordHash = await hashPassword(password)
+  const owner = {id: link.accountId, name: link.name, officialId: link.officialId, passwordHash}
+  return transact(deps, buildOwnerCaller(caller, owner), async (tx) => {
+    if (!(await markPasswordLinkUsed(tx.db, link.id, tx.now))) throw unusableLinkRefusal()
+    await updateOwnAccount(tx.db, owner.id, {passwordHash})
+    await endAccountSessions(tx.db, owner.id)
+    await endPasswordLinks(tx.db, owner.id, tx.now)
+    tx.record({type: 'identity.account.link-used', subject: 'Account', subjectId: owner.id})
+    return startSession(deps, tx, owner, browser)
+  })
+}
+
+type PasswordChange = {accountId: string; sessionId: string; oldPassword: string; password: string}
+
+/**
+ * Changes the user's own password after verifying the old password, and ends all other sessions and all password setup
+ * links. Returns a new known-device cookie value, because the previous value was bound to the old password.
+ * @throws Refusal invalid at `oldPassword`; too-many
+ */
+export async function changePassword(deps: Deps, caller: Caller, change: PasswordChange, marks: string | undefined) {
+  const {accountId, sessionId, oldPassword, password} = change
+  const key = buildRateLimitKey(deps, 'code', `old password ${accountId}`)
+  await transact(deps, {...caller, submission: null}, async (tx) => {
+    const seconds = await countAttempt(tx.db, [key], tx.now)
+    if (seconds > 0) throw tooManyAttempts(seconds)
+  })
+  const right = await verifyPassword(await findPasswordHash(deps.db, accountId), oldPassword)
+  const passwordHash = right ? await hashPassword(password) : null
+  await transact(deps, caller, async (tx) => {
+    // A wrong old password is reported only after the duplicate-submission check. If the form is sent twice, the first
+    // request has already changed the password.
+    if (passwordHash === null) throw invalidField('oldPassword', 'identity.password.oldWrong')
+    const account = await accountById(tx.db, accountId)
+    tx.require('settle', 'Account', {...account})
+    await clearFailedAttempts(tx.db, [key], [], tx.now)
+    await updateOwnAccount(tx.db, accountId, {passwordHash})
+    await endAccountSessions(tx.db, accountId, sessionId)
+    await endPasswordLinks(tx.db, accountId, tx.now)
+    tx.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
+    return '/account'
+  })
+  return addDeviceMark(deps.keys, marks, {id: accountId, passwordHash})
+}

@@ -1,0 +1,41 @@
+import {countTask, loadTaskItems, type ReadTasks} from '#services/tasks'
+import {accountNames} from '../account/account.store.ts'
+import {listPasswordLinksToConfirm} from '../link/account-link.store.ts'
+import {factorResetPath} from '../mfa/mfa.ts'
+import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
+import {grantsToConfirm} from '../role-grant/role-grant.store.ts'
+
+/** Lists the roles, password resets and second-factor resets that wait for the reader's confirmation. */
+export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  const [grants, links, resets] = await Promise.all([
+    grantsToConfirm(db, ability, clock.today()),
+    listPasswordLinksToConfirm(db, ability, clock),
+    listFactorResetsToConfirm(db, ability, clock),
+  ])
+  const accountIds = [...grants, ...links, ...resets].map(({accountId}) => accountId)
+  const named = await loadTaskItems(accountIds.length, async () => {
+    const names = await accountNames(db, accountIds)
+    const about = (key: string, accountId: string, values = {}) => ({
+      key,
+      values: {name: names.get(accountId) ?? '', ...values},
+    })
+    return [
+      ...grants.map(({id, accountId, role}) => ({
+        about: about('identity.grantToConfirm', accountId, {role}),
+        form: `/accounts/grants/${id}`,
+      })),
+      ...links.map(({id, accountId}) => ({
+        about: about('identity.link.sentence', accountId),
+        form: `/accounts/links/${id}`,
+      })),
+      ...resets.map(({id, accountId}) => ({
+        about: about('factor.reset.sentence', accountId),
+        form: factorResetPath(id),
+      })),
+    ]
+  })
+  return countTask('identity.confirmation.tile', accountIds.length, '/accounts/confirmations', {
+    notice: 'decide',
+    ...named,
+  })
+}

@@ -1,0 +1,89 @@
+// Limits a peer, who confirms for other holders of the same role, to the peer's own units (decision 7).
+//
+// A recovery is a password link or a reset of the second factor. Its row names no unit, and the account may gain roles
+// while the recovery waits, so the account's roles are read whenever the recovery is listed, shown or decided.
+
+import {type Ability, can, canSome, type Reader, type Role, type Tx} from '#core'
+import {forbidden, notFound, orNotFound} from '#lib'
+import type {Day} from '#thai'
+import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
+import {isPrivilegedRole} from '../role-grant/role-grant.ts'
+import {listUnitsInRoleScope} from '../role-grant/unit-reach.store.ts'
+import {selectUnexpiredMandates} from './second-person.store.ts'
+
+type Scoped = {scopeId: string | null}
+type Recovery = {accountId: string}
+
+/** Lists the privileged roles and mandates that the accounts hold or will hold, each with its unit. */
+export async function listAccountPrivileges(db: Reader, accountIds: string[], day: Day) {
+  const grants = await db
+    .selectFrom('roleGrant')
+    .select(['accountId', 'role', 'scopeId'])
+    .where('accountId', 'in', accountIds)
+    .where('revokedAt', 'is', null)
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
+    .execute()
+  const mandates = await selectUnexpiredMandates(db, day)
+    .select(['accountId', 'office as role', 'unitId as scopeId'])
+    .where('accountId', 'in', accountIds)
+    .execute()
+  return [...grants, ...mandates].filter(({role}) => isPrivilegedRole(role))
+}
+
+/**
+ * Filters recoveries (password setup links or second-factor resets) to the accounts whose privileged roles and mandates
+ * all lie within the confirmer's scope.
+ */
+export async function filterRecoveriesInScope<Row extends Recovery>(
+  db: Reader,
+  ability: Ability,
+  rows: Row[],
+  day: Day,
+) {
+  if (rows.length === 0 || can(ability, 'recover', 'RoleGrant', {})) return rows
+  const accountIds = rows.map(({accountId}) => accountId)
+  const powers = Map.groupBy(await listAccountPrivileges(db, accountIds, day), ({accountId}) => accountId)
+  // An account with no privileged role or mandate left is excluded, because it has no peer who could confirm.
+  return rows.filter(({accountId}) =>
+    powers.get(accountId)?.every((power) => can(ability, 'recover', 'RoleGrant', power)),
+  )
+}
+
+/**
+ * Returns the recovery (a password setup link or second-factor reset) if it lies within the confirmer's scope.
+ * @throws Refusal not-found; forbidden for an administrator, who may know of every recovery
+ */
+export async function requireRecoveryInScope<Row extends Recovery>(
+  db: Reader,
+  ability: Ability,
+  row: Row | undefined,
+  day: Day,
+) {
+  const [inScope] = await filterRecoveriesInScope(db, ability, [orNotFound(row)], day)
+  if (!inScope) throw canSome(ability, 'link', 'Account') ? forbidden() : notFound()
+  return inScope
+}
+
+/** Whether one person, who has signed in and is neither the actor nor the account's owner, holds `role` for all the scopes. */
+export async function hasPeerConfirmer(
+  {db, actor, today}: Tx,
+  role: Role,
+  scopes: readonly Scoped[],
+  accountId: string,
+) {
+  const grants = await selectRoleHolders(db, [role], today)
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select(['scopeKind', 'scopeId'])
+    .where('account.closedAt', 'is', null)
+    .where('account.lastSignInAt', 'is not', null)
+    .where('account.id', 'not in', [accountId, actor.accountId ?? ''])
+    .execute()
+  if (grants.length === 0) return false
+  if (grants.some(({scopeKind}) => scopeKind === 'everywhere')) return true
+  const reach = await listUnitsInRoleScope(db, {roots: grants.flatMap(({scopeId}) => scopeId ?? [])})
+  const includes = (grant: Scoped, wanted: Scoped) =>
+    reach.some(({root, unitId}) => root === grant.scopeId && unitId === wanted.scopeId)
+  return [...Map.groupBy(grants, (grant) => grant.accountId).values()].some((ownGrants) =>
+    scopes.every((wanted) => ownGrants.some((grant) => includes(grant, wanted))),
+  )
+}

@@ -1,0 +1,50 @@
+import type {Reader, Role, Writer} from '#core'
+import {lockUnrevokedGrants, selectRoleHolders} from '../role-grant/role-grant.store.ts'
+import {protectedRoles, secondPersonRoles} from '../role-grant/role-grant.ts'
+
+/**
+ * Whether the installation is in its initial setup period, in which no one who can confirm roles has signed in yet.
+ * Closed accounts and revoked roles count too, so that the administrator cannot return to this period.
+ */
+export const isInitialSetupPeriod = async (db: Reader): Promise<boolean> =>
+  !(await db
+    .selectFrom('roleGrant')
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select('roleGrant.id')
+    .where('role', 'in', secondPersonRoles)
+    .where('lastSignInAt', 'is not', null)
+    .executeTakeFirst())
+
+/** Builds a query for the mandates that have not ended by `day`, including unconfirmed and future mandates. */
+export const selectUnexpiredMandates = (db: Reader, day: string) =>
+  db
+    .selectFrom('mandate')
+    .where((where) => where('endedOn', 'is', null).or('endedOn', '>', day))
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
+
+/** The roles that an account holds or will hold, confirmed or not, and the offices for which it acts. */
+export async function listUnexpiredRoles(db: Writer, accountId: string, day: string): Promise<Role[]> {
+  const grants = (await lockUnrevokedGrants(db, accountId)).filter(({toDay}) => toDay === null || toDay >= day)
+  const mandates = await selectUnexpiredMandates(db, day)
+    .select('office as role')
+    .where('accountId', '=', accountId)
+    .execute()
+  return [...grants, ...mandates].map(({role}) => role)
+}
+
+/** Whether somebody set the account's password by a link after an event. */
+export const wasPasswordLinkUsedAfter = async (db: Reader, accountId: string, eventId: string): Promise<boolean> =>
+  !!(await db
+    .selectFrom('event')
+    .select('id')
+    .where((where) => where.and({subject: 'Account', subjectId: accountId, type: 'identity.account.link-used'}))
+    .where('id', '>', eventId)
+    .executeTakeFirst())
+
+/** Lists the accounts of the oversight officers and deputy governors on a date. */
+export const overseerAccounts = (db: Reader, day: string) =>
+  db
+    .selectFrom('account')
+    .select(['id as accountId', 'officialId', 'name'])
+    .where('id', 'in', selectRoleHolders(db, protectedRoles, day))
+    .execute()

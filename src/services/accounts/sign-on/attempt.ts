@@ -1,0 +1,76 @@
+// The state of a sign-on in progress. It is stored in an encrypted cookie, so that anonymous visitors cause no database
+// writes.
+
+import type {Deps, IdentityProvider} from '#core'
+import {newId, newToken, readJson, seal, unseal} from '#lib'
+import {type Ctx, readCookie} from '#web'
+import {setAuthCookie} from '../session/session-cookie.ts'
+import {authorizationUrl, type OidcChecks} from './provider.ts'
+import type {SignOnMatch} from './sign-on.actions.ts'
+
+/**
+ * A sign-on in progress. `trialOf` is the administrator who runs a connection test, and `linkTo` is the account that
+ * its owner is linking. `match` is set once the provider has authenticated the user but the password is still required.
+ */
+export type SignOnAttempt = OidcChecks & {
+  id: string
+  to: string
+  trialOf?: string
+  linkTo?: string
+  match?: SignOnMatch
+}
+
+const cookie = 'mukda_sign_on'
+const purpose = 'sign-on.visit'
+const lifetimeMs = 15 * 60_000
+
+/**
+ * Stores the sign-on attempt in an encrypted cookie, or clears the cookie. `SameSite=Lax` lets the browser send it with
+ * the provider's redirect, which is a GET.
+ */
+export function setSignOnCookie(ctx: Ctx, {config, keys, clock}: Deps, attempt: SignOnAttempt | null): void {
+  const sealed =
+    attempt && seal(keys, purpose, JSON.stringify({...attempt, until: Date.parse(clock.now()) + lifetimeMs}))
+  setAuthCookie(ctx, config, cookie, sealed, attempt ? lifetimeMs : undefined)
+}
+
+export function readSignOnAttempt(ctx: Ctx, {keys, clock}: Deps): SignOnAttempt | null {
+  try {
+    const {until, ...attempt} = readJson<SignOnAttempt & {until: number}>(
+      unseal(keys, purpose, readCookie(ctx, cookie) ?? ''),
+    )
+    return until > Date.parse(clock.now()) ? attempt : null
+  } catch {
+    return null
+  }
+}
+
+/**
+ * Returns the redirect URI that is registered with the provider. Without `PUBLIC_URL` the request's host is used,
+ * because requests can then come only from this computer.
+ */
+export const signOnRedirectUri = (ctx: Ctx, {config}: Deps): string =>
+  `${config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`}/sign-on/return`
+
+/**
+ * The maximum length of the return path stored in the sign-on cookie, because browsers drop cookies larger than 4 kB.
+ */
+const maxReturnPathLength = 2000
+
+/** Sends the browser to the provider. @throws ProviderFault */
+export async function redirectToProvider(
+  ctx: Ctx,
+  deps: Deps,
+  provider: IdentityProvider,
+  {to, ...more}: Pick<SignOnAttempt, 'to' | 'trialOf' | 'linkTo'>,
+) {
+  const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
+  const url = await authorizationUrl(provider, signOnRedirectUri(ctx, deps), checks)
+  setSignOnCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > maxReturnPathLength ? '/' : to})
+  ctx.status = 303
+  ctx.redirect(url)
+}
+
+/** Returns the full callback URL of this request, including the provider's query parameters. */
+export const readCallbackUrl = (ctx: Ctx, deps: Deps): URL =>
+  new URL(`${signOnRedirectUri(ctx, deps)}?${ctx.querystring}`)

@@ -1,0 +1,143 @@
+// Applies a signature to an approval request, which then moves to the next office, returns to an earlier office, or
+// ends.
+
+import type {Deps, Mandate, Tx} from '#core'
+import {forbidden, invalidField} from '#lib'
+import {archiveIssuedDocument} from '#services/documents'
+import type {Day} from '#thai'
+import {isSameName} from '#thai'
+import {recordSignedDifferences, supersedeEarlierRequests} from './amendment.actions.ts'
+import type {ApprovalEndState} from './approval-request.ts'
+import type {SignatureInput} from './decision.fields.ts'
+import {dropPendingSteps, insertDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {currentRound, isIssuedState, loadApprovalKind} from './decision.ts'
+import {assertNoDifferences, listRequestDifferences} from './differences.ts'
+import {moveNumberToArchive} from './memorandum-number.ts'
+import {loadOfficeNames} from './office-names.ts'
+import {loadRemarkFilter} from './remarks.ts'
+import {formatOfficePosition, signatureLines} from './signature.ts'
+import {namesWithSnapshot} from './signed-snapshot.ts'
+import type {AuthorisedApprover} from './signing-authority.ts'
+import {advanceToNextStep, buildDecisionEvent, buildDecisionStep} from './steps.ts'
+import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
+
+export type RequestAtStep = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
+/** The signer of a step. The signer may have no account, and their mandate may not be recorded in Mukda. */
+export type StepSigner = Pick<AuthorisedApprover, 'name' | 'capacity'> & {
+  accountId: string | null
+  mandate: (Pick<Mandate, 'kind' | 'position'> & {id: string | null}) | null
+}
+type SigningDetails = {signer: StepSigner; signedOn: Day; onPaper: boolean; letter?: string | null | undefined}
+
+const endings: Partial<Record<StepOutcome, ApprovalEndState>> = {
+  approve: 'approved',
+  note: 'noted',
+  order: 'ordered',
+  reject: 'rejected',
+  decline: 'rejected',
+}
+
+/**
+ * Records a signature and then advances, returns or closes the request.
+ * @throws Refusal conflict if the request is signed on screen and no longer matches the records
+ */
+export async function applySignature(
+  tx: Tx,
+  deps: Deps,
+  {decision, steps, step}: RequestAtStep,
+  input: SignatureInput,
+  signing: SigningDetails,
+) {
+  const kind = await loadApprovalKind(deps.modules, decision.matter)
+  const {outcome, words} = input
+  const filter = await loadRemarkFilter({...deps, db: tx.db}, tx.ability, decision)
+  const text = words && filter ? filter.mask(words) : words
+  const refuses = outcome === 'return' || endings[outcome] === 'rejected'
+  if (!refuses && !signing.onPaper) assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
+  const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
+  const {signer, signedOn, onPaper} = signing
+  if (outcome === 'sign') assertOtherSide(steps, step, signer)
+  const names = await loadOfficeNames(deps, tx.db, decision.unitId)
+  const signature = signatureLines(signer.name, step.office, signer.mandate, names)
+  await updateDecisionStep(tx.db, step.id, {
+    state: 'done',
+    outcome,
+    words: text,
+    returnedTo,
+    signedBy: signer.accountId,
+    signedByName: signer.name,
+    capacity: signer.capacity,
+    mandateId: signer.mandate?.id ?? null,
+    signature: JSON.stringify(signature),
+    signedOn,
+    onPaper: onPaper ? 1 : 0,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  })
+  tx.record({
+    ...buildDecisionEvent(onPaper ? 'signed-on-paper' : 'signed', decision),
+    ...(signer.capacity === 'holder' ? {} : {actingFor: formatOfficePosition(step.office, names)}),
+    after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
+    // A comment that needs masking is left out, because some readers of the audit trail may not see it.
+    ...(text === null || filter ? {} : {reason: text}),
+  })
+  const all = outcome === 'sign' && upcomingSteps(steps).length === 0
+  const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]
+  if (!ended) {
+    await updateDecision(tx.db, decision, {})
+    const coming = returnedTo === null ? upcomingSteps(steps) : await restartSteps(tx, decision, steps, returnedTo)
+    const stopped = await advanceToNextStep(tx, deps, coming, signedOn)
+    if (returnedTo !== null && stopped?.place !== returnedTo)
+      throw invalidField('returnTo', 'decision.problem.nobodyThere')
+    return
+  }
+  await updateDecision(tx.db, decision, {names: await namesWithSnapshot(tx, deps, decision, onPaper)})
+  const office = ended === 'returned' ? null : step.office
+  const how = {
+    decisionId: decision.id,
+    state: ended,
+    on: signedOn,
+    office,
+    words: text,
+    signature,
+    letter: signing.letter,
+  }
+  if (isIssuedState(ended)) {
+    if (onPaper) await recordSignedDifferences(tx, deps, decision, signedOn)
+    await supersedeEarlierRequests(tx, decision)
+  }
+  await kind.ended(tx, decision.subjectId, how, deps)
+  if (kind.printed && isIssuedState(ended))
+    await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
+  await moveNumberToArchive(tx, deps, {...decision, state: ended})
+  await closeDecision(tx, decision, ended, signedOn)
+}
+
+/**
+ * Prevents one person from signing for both parties, whichever offices they hold or act for.
+ * @throws Refusal forbidden
+ */
+function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
+  const sides = currentRound(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
+  const isSameSigner = ({signedBy, signedByName}: DecisionStepTable) =>
+    signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)
+  if (sides.some(isSameSigner)) throw forbidden('decision.problem.bothSides')
+}
+
+const upcomingSteps = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
+
+/** Creates a new round of steps, starting with the office to which the request is returned. */
+async function restartSteps(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
+  await dropPendingSteps(tx.db, decision.id)
+  const round = Math.max(...steps.map((step) => step.round)) + 1
+  const again = currentRound(steps)
+    .filter(({place}) => place >= to)
+    .map(({office, kind, place, proposedBy}) => buildDecisionStep(decision, {office, kind, place, round, proposedBy}))
+  await insertDecisionSteps(tx.db, again)
+  return again
+}
+
+export async function closeDecision(tx: Tx, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
+  await dropPendingSteps(tx.db, decision.id)
+  await updateDecision(tx.db, decision, {state, closedAt: tx.now, closedOn})
+}

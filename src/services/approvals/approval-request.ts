@@ -1,0 +1,261 @@
+// An approval request: what a module provides for it, and the document format that all requests share.
+
+import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
+import type {Message} from '#lib'
+import type {
+  DocumentBlock,
+  DocumentBody,
+  DocumentCell,
+  DocumentNote,
+  DocumentSheet,
+  DocumentTemplate,
+  RequireAuthor,
+  Wording,
+} from '#services/documents'
+import type {DocumentInterests, RecordingContext} from '#services/from-paper'
+import {type Day, type Lang, typedBlocks} from '#thai'
+import type {Fact} from '#web'
+
+export {type DocumentBlock, type DocumentBody, toBlockViews, toDocumentView} from '#services/documents'
+
+export type ApprovalRequest = {
+  /** The unit that the request belongs to; it determines who may decide. */
+  unitId: string
+  unitName: string
+  /** The document's subject line (เรื่อง). */
+  title: string
+  /**
+   * The amount in satang, or null if the request is not about money. A delegate may decide only up to their amount
+   * limit.
+   */
+  amount: number | null
+  document: DocumentBody
+  /** The wording template that makes `document` editable before it is submitted. `shippedBody` returns both fields. */
+  wording?: Wording | undefined
+  /** The action requested of the final approver. If omitted, the request asks for approval. */
+  asks?: 'information' | 'orders'
+  /** The names of people and units in the document, by id. Left out where none of these names can change. */
+  names?: Readonly<Record<string, string>>
+  /** Overrides `ApprovalKind.covers`, for a type in which only some requests need covering sentences. */
+  covers?: string
+}
+
+/**
+ * Creates a lookup that keeps the names of units and people in a document as they were at submission, because a
+ * renaming does not change what is decided. `say` returns the frozen name if there is one, and `usedNames` collects
+ * every name returned.
+ */
+export function createNameFreezer(frozen: ApprovalRequest['names'] = {}) {
+  const usedNames: Record<string, string> = {}
+  const frozenName = (id: string, nameNow: string): string => {
+    // Only one name is stored per id, so a unit that appears twice in a document has the same name in both places.
+    const name = frozen[id] ?? usedNames[id] ?? nameNow
+    usedNames[id] = name
+    return name
+  }
+  return {say: frozenName, usedNames}
+}
+
+/**
+ * One step of an approval route. The kind `signature` is one party's signature on a document that all parties sign,
+ * such as an agreement.
+ */
+export type RouteStep = {office: Office; kind: 'opinion' | 'signature' | 'decision'}
+
+/**
+ * An approval route, lowest office first. The last step gives the decision or the final signature. `label` is a message
+ * key.
+ */
+export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
+
+/**
+ * The action requested of an approver. The final approver normally decides, but for a report either takes note
+ * (`information`) or gives the proposed orders (`orders`).
+ */
+export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
+
+export type ApprovalEndState = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
+
+/** How a request ended. `on` is the day of the signature; `office` is the one that decided, whoever signed for it. */
+export type ApprovalResult = {
+  decisionId: string
+  state: ApprovalEndState
+  on: Day
+  office: Office | null
+  words: string | null
+  /** The lines under the last signature. */
+  signature?: string[]
+  /** The registry's number, if one was typed together with a signature on paper. */
+  letter?: string | null | undefined
+}
+
+type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
+type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
+/**
+ * Masks sealed names in comments. Masking would confirm a guessed name, so `mayRead` is true only for users who may
+ * reveal the names.
+ */
+type RemarkFilter = {mask(text: string): string; mayRead: boolean}
+
+/** The submitter's choice of route, note and date. Without `proposedOn`, the request is dated today. */
+export type ApprovalRouting = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
+
+/** The definition of one type of approval request, registered under its matter in `Module.approvalKinds`. */
+export type ApprovalKind = {
+  /** The message key of the request type's name. */
+  label: string
+  /** The permission subject name of the record that the request is about. */
+  subject: string
+  /**
+   * For a record with several documents: limits the 'recorded from paper' marks shown beside the request to this paper
+   * act.
+   */
+  paperAct?: string
+  /** The available approval routes. The first is the default. */
+  routes: [RouteTemplate, ...RouteTemplate[]]
+  href(subjectId: string): string
+  /**
+   * Builds the request from the current record, using the frozen `names`. Returns null if the record does not exist.
+   * With `isCopy`, the document was signed before it was entered, so it must not report the current situation.
+   */
+  draw(
+    db: Reader,
+    subjectId: string,
+    names?: ApprovalRequest['names'],
+    isCopy?: boolean,
+  ): Promise<ApprovalRequest | null>
+  /**
+   * Lists the record's calculated figures whose source records have since changed, which a text comparison cannot
+   * detect. A request type that implements this must track the resulting amendments itself.
+   */
+  outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
+  /**
+   * Lists how the source data has changed since submission, for a record that stores a copy of the submitted data and
+   * whose `draw` result therefore never changes. `on` is the date of the signature. Every reader of the request sees
+   * the result.
+   */
+  drifted?(deps: Deps, db: Reader, request: SubmittedRequest, on: Day): Promise<Message[]>
+  /**
+   * Submits the record with the module's own checks. An outdated request is updated by recalling it and then calling
+   * this.
+   * @returns the new request's id
+   */
+  propose?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
+  /**
+   * Replaces the recall and `propose` when an outdated request is updated, for a record that must be recalculated
+   * first.
+   * @returns the path to redirect to
+   */
+  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
+  /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
+  earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
+  /** Updates a record that stores the date of its proposal, after that date was corrected. */
+  redate?(tx: Tx, subjectId: string, proposedOn: Day): Promise<void>
+  /** Lets whoever may propose the record reword the request. An open request is always frozen. */
+  requireAuthor?: RequireAuthor
+  /**
+   * If true, the memorandum is from the head of the request's unit. Otherwise it shows the submitter's own position and
+   * unit.
+   */
+  isFromUnitHead?: boolean
+  /**
+   * The name of the text, such as 'ร่างประกาศ' (draft announcement), if the text contains no proposal of its own. Such
+   * a text is printed between covering sentences.
+   */
+  covers?: string
+  /** The classification printed at the top and bottom of every page, such as 'ลับ' (confidential). */
+  secrecy?: string
+  /** Whether this record is confidential, for a request type in which only some records are. */
+  isSecret?(db: Reader, subjectId: string): Promise<boolean>
+  /** Returns the request's text without the parts that the user may not see, or null if nothing has to be hidden. */
+  redacted?(db: Reader, ability: Ability, subjectId: string, frozen: FrozenText): Promise<DocumentBody | null>
+  /**
+   * For a document that may show a sealed name: returns the accounts that may currently open its scans, or 'all' if
+   * this user need not reveal the name first.
+   */
+  scanReaders?(deps: {db: Reader; clock: Deps['clock']}, ability: Ability, subjectId: string): Promise<string[] | 'all'>
+  /** For a record with sealed names, which must stay out of comments and reasons. `help` is the comment field's message key. */
+  remarks?: {
+    help: string
+    filter(deps: {db: Reader; keys: Deps['keys']}, ability: Ability, subjectId: string): Promise<RemarkFilter>
+  }
+  /** Facts that are printed after the memorandum's opening but are not frozen, because they may be withheld later. */
+  particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
+  /** Returns the main points of an open request for English pages. Every reader of the document sees them, so they must disclose nothing more. */
+  summarise?(db: Reader, subjectId: string, t: Translate): Promise<Fact[]>
+  /** The template of the document that is archived when the request is approved or noted. */
+  printed?: DocumentTemplate
+  /** The number of a record that is itself the memorandum. It is printed unless the request has a number of its own. */
+  memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
+  /** For a kind without `printed`: whether handwritten changes were recorded when the order was numbered. The printed request then says so. */
+  isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
+  /**
+   * Builds the clean copy of the order or letter to be signed, with the given signature lines. It is printed after the
+   * open request.
+   */
+  toSign?(
+    db: Reader,
+    subjectId: string,
+    signature: string[],
+    caller: Caller,
+    deps: Deps,
+  ): Promise<DocumentSheet | DocumentSheet[] | null>
+  /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
+  separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
+  /** The records that the request's record is part of. The signer is warned of their rule results too. */
+  parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
+  /**
+   * Returns a note on any doubt about the request's legal basis. It is shown beside the open request and on its routing
+   * slip.
+   */
+  doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
+  /** Warnings for the signer that do not prevent the signature. Every reader of the request gets them. */
+  warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
+  /** What has changed in the record since the request was approved or noted; shown beside the document. */
+  since?(db: Reader, subjectId: string, t: Translate): Promise<DocumentNote[]>
+  /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */
+  concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
+  /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
+  stake?(typing: RecordingContext, subjectId: string): Promise<DocumentInterests>
+  /** Brings the record into the state that follows from the decision. */
+  ended(tx: Tx, subjectId: string, ended: ApprovalResult, deps: Deps): Promise<void>
+  /**
+   * Undoes `ended` after a signature was wrongly recorded from paper. If this is not implemented, a decided request
+   * cannot be reopened.
+   * @throws Refusal conflict if a later action cannot be undone
+   */
+  reopen?(tx: Tx, subjectId: string): Promise<void>
+}
+
+/** Adds the number of an amendment to a document's title. The original has the number 0. */
+export const markAmendment = (title: string, number = '0'): string =>
+  number === '0' ? title : `${title} (ฉบับแก้ไข ครั้งที่ ${number})`
+
+export const headingBlock = (text: string): DocumentBlock => ({kind: 'heading', text})
+export const textBlock = (text: string): DocumentBlock => ({kind: 'text', text})
+
+/** Converts multi-line text to one text block per line. Empty text gives no blocks. */
+export const linesToBlocks = (typed: string | null): DocumentBlock[] =>
+  (typed ?? '')
+    .split(/\n+/)
+    .filter(Boolean)
+    .map((line) => textBlock(line.trim()))
+
+/** Converts entered text to document blocks that start with a bold label. Empty text gives no blocks. */
+export function labelledBlocks(label: string, typed: string | null): DocumentBlock[] {
+  const [first, ...rest] = typedBlocks(typed)
+  if (!first) return []
+  return first.kind === 'text'
+    ? [{kind: 'labelled', label, text: first.text}, ...rest]
+    : [{kind: 'labelled', label, text: ''}, first, ...rest]
+}
+
+export const documentCell = (text: string): DocumentCell => ({text, number: false})
+export const numericCell = (text: string): DocumentCell => ({text, number: true})
+
+declare module '#core' {
+  interface Module {
+    /** The module's types of approval request, keyed by matter, such as `annual-audit-plan`. */
+    approvalKinds?: Record<string, () => Promise<ApprovalKind>>
+  }
+}

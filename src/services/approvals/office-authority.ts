@@ -1,0 +1,131 @@
+// Describes an office's signing authority for the checks on signatures recorded from paper.
+
+import {anyTable, type Office, type TableName} from '#core'
+import type {
+  AuthorisedSigner,
+  DocumentInterests,
+  PaperActTarget,
+  RecordingContext,
+  SigningPolicy,
+} from '#services/from-paper'
+import {addYears} from '#thai'
+import {type DocumentBody, toDocumentView} from './approval-request.ts'
+import {loadApprovalKind} from './decision.ts'
+import {listEligibleSigners} from './paper-signers.ts'
+import type {ConcernedUnits} from './signing-authority.ts'
+
+/** `matter`, `amount` and `concernedUnits` decide which delegations count. */
+type AuthorityQuery = {
+  offices: readonly Office[]
+  unitId: string | null
+  matter: string
+  amount?: number | null
+  concernedUnits?: ConcernedUnits
+}
+
+/**
+ * Builds the signing authority of everyone who holds one of these offices over a unit, by position, role, acting order
+ * or delegation.
+ */
+export const buildOfficeAuthority = (
+  typing: RecordingContext,
+  {offices, unitId, matter, amount = null, concernedUnits}: AuthorityQuery,
+): SigningPolicy => ({
+  agencyId: (offices.includes('unit-head') && unitId) || undefined,
+  async holders(day) {
+    const found: AuthorisedSigner[] = []
+    for (const office of new Set(offices)) {
+      const step = {office, unitId: unitId ?? '', matter, amount, concernedUnits, proposedBy: null}
+      for (const holder of await listEligibleSigners(typing, typing.db, step, day)) found.push({...holder, office})
+    }
+    return found
+  },
+})
+
+/** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
+export async function loadUnitHeadAuthority(
+  typing: RecordingContext,
+  unitId: string,
+  matter: string,
+  above: Office[] = [],
+): Promise<SigningPolicy> {
+  const unit = await typing.db
+    .selectFrom('unit')
+    .leftJoin('unit as parent', 'parent.id', 'unit.parentId')
+    .select(['unit.kind', 'parent.kind as parentKind'])
+    .where('unit.id', '=', unitId)
+    .executeTakeFirst()
+  const offices: Office[] = unit?.kind === 'province' ? ['governor'] : ['unit-head']
+  if ([unit?.kind, unit?.parentKind].includes('provincial-office')) offices.push('head-of-office')
+  return buildOfficeAuthority(typing, {offices: [...offices, ...above], unitId, matter})
+}
+
+/** Returns a memorandum for display, together with the attached document that it submits for signature. */
+export const documentWithAttachments = (document: DocumentBody) =>
+  toDocumentView({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
+
+/**
+ * Creates the `power` function of a paper act that records an approval. The authorised signers are the final approvers
+ * of any of the matter's routes.
+ */
+export const createApprovalAuthority =
+  (matter: string) =>
+  async (typing: RecordingContext, {subjectId, unitId}: PaperActTarget): Promise<SigningPolicy> => {
+    const kind = await loadApprovalKind(typing.modules, matter)
+    const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
+    const drawn = await kind.draw(typing.db, subjectId, undefined, true)
+    return {
+      ...buildOfficeAuthority(typing, {
+        offices,
+        matter,
+        unitId: drawn?.unitId ?? unitId,
+        amount: drawn?.amount ?? null,
+      }),
+      ...(drawn && {document: documentWithAttachments(drawn.document), ...(await kind.stake?.(typing, subjectId))}),
+    }
+  }
+
+/**
+ * The `stake` of a document that relieves a unit of a duty. Only the governor's front office may record such a document
+ * without a second person.
+ */
+export const dutyReliefStake = async ({actor: {grants}}: RecordingContext): Promise<DocumentInterests> => ({
+  isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
+})
+
+/**
+ * The `stake` of a plan that binds the unit which records it. The unit has an interest in an amendment, and also in
+ * recording the first approval again after withdrawing it.
+ */
+export const planAmendmentStake = async (
+  typing: RecordingContext,
+  plan: Plan,
+  isAmendment: boolean,
+): Promise<DocumentInterests> =>
+  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? dutyReliefStake(typing) : {}
+
+type Plan = {subject: string; table: TableName; id: string}
+
+/**
+ * Whether a signature recorded from paper was withdrawn from this plan, or within the past year from a deleted plan
+ * that this plan may replace.
+ */
+async function hadSignatureWithdrawn({db, clock}: RecordingContext, {subject, table, id}: Plan): Promise<boolean> {
+  const withdrawn = await db
+    .selectFrom('paperRecord as entry')
+    .leftJoin('decision', 'decision.id', 'entry.subjectId')
+    .select(({fn}) => ['withdrawnOn', fn.coalesce('decision.subjectId', 'entry.subjectId').as('planId')])
+    .where((where) => where('entry.subject', '=', subject).or('decision.subject', '=', subject))
+    .where('signer', 'is not', null)
+    .where('withdrawnOn', 'is not', null)
+    .execute()
+  const existing = await anyTable(db)
+    .selectFrom(table as 'any')
+    .select('id')
+    .execute()
+  const since = addYears(clock.today(), -1)
+  return withdrawn.some(
+    ({planId, withdrawnOn}) =>
+      planId === id || ((withdrawnOn ?? '') >= since && !existing.some((row) => row.id === planId)),
+  )
+}

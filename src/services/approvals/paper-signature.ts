@@ -1,0 +1,89 @@
+// Connects signatures on an approval route to the shared checks and the register of all signatures recorded from paper.
+import type {Deps, Tx} from '#core'
+import {
+  type AuthorisedSigner,
+  buildRecordingContext,
+  type DocumentInterests,
+  isOwnMatter,
+  noteSignature,
+  type PaperAct,
+  type RecordingContext,
+  type SigningPolicy,
+} from '#services/from-paper'
+import type {Day} from '#thai'
+import {decisionById} from './decision.store.ts'
+import {loadApprovalKind, loadApprovalKinds, parseDecisionContent} from './decision.ts'
+import {documentWithAttachments} from './office-authority.ts'
+import {listEligibleSigners} from './paper-signers.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+export const requestSignedAct: PaperAct = {
+  label: 'decision.earlier.act',
+  subject: 'Decision',
+  labelOf: async ({db, modules}, id) =>
+    (await loadApprovalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
+  // The front office also reads these titles, so those of confidential modules are omitted.
+  async titleOf({db, modules}, {subjectId}) {
+    const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
+    return modules.some(({discreet, approvalKinds: kinds}) => discreet && kinds?.[matter]) ? undefined : title
+  },
+}
+
+export async function loadRequestStake(tx: Tx, deps: Deps, decision: DecisionTable): Promise<DocumentInterests> {
+  const kind = await loadApprovalKind(deps.modules, decision.matter)
+  const stake = (await kind.stake?.(buildRecordingContext(tx, deps), decision.subjectId)) ?? {}
+  return {...stake, isOwnMatter: isOwnMatter(tx.actor, stake)}
+}
+
+/**
+ * Describes who is authorised to sign a step. The conflict-of-interest checks are relaxed for an opinion and for the
+ * submitter's signature for their own party, because neither decides anything.
+ */
+export function buildStepAuthority(
+  typing: RecordingContext,
+  step: DecisionStepTable,
+  stake: DocumentInterests,
+): SigningPolicy {
+  const {office, kind, proposedBy, unitId} = step
+  const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
+  return {
+    ...stake,
+    ...(!decides && {allowsTypist: true, concerned: [], listed: []}),
+    agencyId: office === 'unit-head' ? unitId : undefined,
+    holders: async (day) =>
+      (await listEligibleSigners(typing, typing.db, step, day)).map((each) => ({...each, office})),
+  }
+}
+
+/**
+ * The signer of a step and the interests in its request. A `signer` with an id was chosen from the office's holders.
+ */
+type SignatureDetails = {signer: {name: string} | AuthorisedSigner; stake: DocumentInterests; field?: string}
+
+export async function registerStepSignature(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  step: DecisionStepTable & {signedOn: Day},
+  {signer, stake, field = 'signer'}: SignatureDetails,
+): Promise<void> {
+  const {id: partId, office, outcome, words, signedOn: doneOn, unitId} = step
+  const {remarks} = await loadApprovalKind(deps.modules, decision.matter)
+  const facts = [
+    {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
+    {label: 'decision.record', value: decision.title, isPublic: true},
+    ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
+    ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
+  ]
+  // Only an approval raises the alert, because an opinion, rejection or return puts nothing into effect.
+  const alert = outcome === 'approve' ? stake.alert : undefined
+  const document = documentWithAttachments(parseDecisionContent(decision))
+  const power = {...buildStepAuthority(buildRecordingContext(tx, deps), step, stake), facts, document, alert}
+  const holder = 'id' in signer ? {...signer, office} : undefined
+  const paper = {doneOn, signer: signer.name, paperNumber: null}
+  await noteSignature(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {
+    power,
+    holder,
+    field,
+  })
+}

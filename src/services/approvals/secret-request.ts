@@ -1,0 +1,79 @@
+import {type Ability, can, type Deps, type Module, type Reader} from '#core'
+import {
+  decisionById,
+  findVisibleDecision,
+  listDecisionSteps,
+  listRequestsSharingScan,
+  type VisibleDecision,
+} from './decision.store.ts'
+import {currentStep, loadApprovalKinds, parseDecisionContent, parseFrozenNames} from './decision.ts'
+import type {DecisionTable} from './tables.ts'
+
+type Source = {db: Reader; modules: Module[]; clock?: Deps['clock']}
+
+/** Whether a request is secret by its kind, or because its record is. */
+export async function isSecretRequest(
+  {db, modules}: Source,
+  {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,
+): Promise<boolean> {
+  const kind = (await loadApprovalKinds(modules)).get(matter)
+  return kind?.secrecy !== undefined || (await kind?.isSecret?.(db, subjectId)) === true
+}
+
+export async function loadRedactedContent({db, modules}: Source, ability: Ability, decision: DecisionTable) {
+  const kind = (await loadApprovalKinds(modules)).get(decision.matter)
+  return kind?.redacted?.(db, ability, decision.subjectId, {
+    document: parseDecisionContent(decision),
+    names: parseFrozenNames(decision),
+  })
+}
+
+/**
+ * Returns the request with its content redacted for this user. The deciding approver sees the full content while the
+ * request awaits their decision.
+ */
+export async function redactRequestForUser(
+  deps: Source,
+  ability: Ability,
+  decision: VisibleDecision,
+): Promise<VisibleDecision> {
+  const document = decision.readable && (await loadRedactedContent(deps, ability, decision))
+  if (!document) return decision
+  const step = currentStep(await listDecisionSteps(deps.db, decision.id))
+  const decides = step && step.kind !== 'opinion' && can(ability, 'decide', 'DecisionStep', step)
+  return decides ? decision : {...decision, content: JSON.stringify(document)}
+}
+
+/** Whether a request's scans may show a sealed name that this reader has not revealed. A reveal expires, so it needs a clock. */
+async function needsReveal({db, modules, clock}: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
+  const kind = (await loadApprovalKinds(modules)).get(matter)
+  if (!kind?.scanReaders) return false
+  // This permission distinguishes people from API tokens: every account has it, and no token does.
+  const isPerson = can(ability, 'record', 'Decision', {isOwn: true})
+  if (!clock || !isPerson) return true
+  const readers = await kind.scanReaders({db, clock}, ability, subjectId)
+  const isOwnAccount = (accountId: string) => can(ability, 'author', 'Decision', {proposedBy: accountId})
+  return readers !== 'all' && !readers.some(isOwnAccount)
+}
+
+/**
+ * Whether a request's scans are hidden from the user. A folder's scan shows all requests in the folder, so access to
+ * just one of them is not enough.
+ */
+export async function areRequestScansHidden(
+  deps: Source,
+  ability: Ability,
+  id: string,
+  fileId?: string,
+): Promise<boolean> {
+  const reads = async (requestId: string) => (await findVisibleDecision(deps.db, ability, requestId))?.readable === true
+  const readsThis = await reads(id)
+  for (const shownId of [id, ...(await listRequestsSharingScan(deps.db, id, fileId))]) {
+    const shown = await decisionById(deps.db, shownId)
+    if (!shown) continue
+    if (await loadRedactedContent(deps, ability, shown)) return true
+    if (await needsReveal(deps, ability, shown)) return true
+    if ((readsThis || (await isSecretRequest(deps, shown))) && !(await reads(shownId))) return true
+  }
+  return false
+}

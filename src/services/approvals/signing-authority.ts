@@ -1,0 +1,101 @@
+// Determines who may sign an approval step, and in what capacity: as the post holder, as a delegate within the
+// delegation's limits, or acting for the office.
+import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
+import {
+  findHistoricalActor,
+  listGrantsHeldOn,
+  listMandateHolderIds,
+  listMandateStartDates,
+  roleStartDays,
+} from '#services/accounts'
+import type {DecisionStepTable, SigningCapacity} from './tables.ts'
+
+export type AuthorisedApprover = {
+  accountId: string
+  officialId: string | null
+  name: string
+  capacity: SigningCapacity
+  mandate: Mandate | null
+  /** The mandate covers the units that the document concerns, but not the unit that owns the request. */
+  isByConcernedUnits?: true
+}
+
+type AuthorityDeps = Pick<Deps, 'abilityOf'>
+
+/** The part of a step that decides who may sign it. */
+export type SignableStep = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'> &
+  Partial<Pick<DecisionStepTable, 'decisionId' | 'kind'>> & {concernedUnits?: ConcernedUnits | undefined}
+
+/** The units that a document of the province concerns. With 'any', a mandate for any agency of the province counts. */
+export type ConcernedUnits = readonly string[] | 'any'
+
+/**
+ * Returns the capacity in which the actor may sign a step, or null if they may not. Holding the office takes precedence
+ * over any mandate.
+ */
+export async function findSigningAuthority(
+  {abilityOf}: AuthorityDeps,
+  db: Reader,
+  actor: Actor,
+  step: SignableStep,
+): Promise<AuthorisedApprover | null> {
+  if (actor.accountId === null) return null
+  const who = {accountId: actor.accountId, officialId: actor.officialId, name: actor.name}
+  const may = async (as: Actor) => can(await abilityOf(as, db), 'decide', 'DecisionStep', step)
+  if (await may({...actor, mandates: []})) return {...who, capacity: 'holder', mandate: null}
+  for (const mandate of actor.mandates)
+    if (await may({...actor, grants: [], mandates: [mandate]})) return {...who, capacity: mandate.kind, mandate}
+  for (const mandate of actor.mandates) {
+    const unitIds = await unitsToCover(db, step, mandate)
+    if (unitIds.length === 0) continue
+    const ability = await abilityOf({...actor, grants: [], mandates: [mandate]}, db)
+    if (unitIds.every((unitId) => can(ability, 'decide', 'DecisionStep', {...step, unitId})))
+      return {...who, capacity: mandate.kind, mandate, isByConcernedUnits: true}
+  }
+  return null
+}
+
+async function unitsToCover(db: Reader, {unitId, concernedUnits = []}: SignableStep, {agencyIds}: Mandate) {
+  if (concernedUnits !== 'any') return concernedUnits
+  const units = await db.selectFrom('unit').select('id').where('provinceId', '=', unitId).execute()
+  return agencyIds.filter((agencyId) => units.some(({id}) => id === agencyId))
+}
+
+/** Lists the accounts that may sign a step on a date. */
+export async function listAuthorisedSigners(
+  params: AuthorityDeps,
+  db: Reader,
+  step: SignableStep,
+  day: string,
+): Promise<AuthorisedApprover[]> {
+  const grants = await listGrantsHeldOn(db, step.office, day)
+  const accounts = [...grants.map(({accountId}) => accountId), ...(await listMandateHolderIds(db, step.office, day))]
+  const found: AuthorisedApprover[] = []
+  for (const id of new Set(accounts)) {
+    const actor = await findHistoricalActor(db, id, day)
+    const as = actor && (await findSigningAuthority(params, db, actor, step))
+    if (as) found.push(as)
+  }
+  return found
+}
+
+/**
+ * Lists the accounts that could sign on any date since the request reached this step. Only the arrival date and the
+ * start dates of roles and mandates need to be checked.
+ */
+export async function listAuthorisedSignersSinceArrival(
+  params: AuthorityDeps,
+  db: Reader,
+  step: DecisionStepTable,
+  today: string,
+): Promise<AuthorisedApprover[]> {
+  const from = step.sinceOn ?? today
+  const begun = [
+    await roleStartDays(db, step.office, from, today),
+    await listMandateStartDates(db, step.office, from, today),
+  ]
+  const found = new Map<string, AuthorisedApprover>()
+  for (const day of new Set([from, ...begun.flat()]))
+    for (const who of await listAuthorisedSigners(params, db, step, day)) found.set(who.accountId, who)
+  return [...found.values()]
+}

@@ -1,0 +1,56 @@
+// The interface through which a module imports uploaded tables.
+
+import type {Caller, Deps, Tx} from '#core'
+import type {Message} from '#lib'
+import type {ParsedTable, TableForm} from '#lib/tables'
+import type {ImportScope} from '../answer/answer.ts'
+import type {ImportParameters} from './upload.ts'
+
+/**
+ * Identifies the upload being imported. `id` is also the preview's id. `again` is true if the table was processed
+ * before and its preview must be replaced.
+ */
+export type UploadReference = {id: string; name: string; again: boolean}
+
+export type ImportRedirect = {location: string; flash?: Message}
+
+export type ImportHandler<F extends string = string> = {
+  office: ImportScope
+  /** The link to the upload page. `label` is a message key. */
+  from: {label: string; href: string}
+  /**
+   * Returns the record that owns the uploaded file, so that the record's readers may read the file. By default only the
+   * uploader may.
+   */
+  keptWith?(id: string): {subject: string; subjectId: string; unitId: string | null}
+  /** Keeps the uploaded file for as long as the record that owns it, instead of letting the file expire. */
+  isEvidence?: true
+} & (
+  | {
+      form: TableForm<F>
+      /**
+       * Set if `take` applies the import directly. `take` must then have no effects outside its transaction, because it
+       * is run and rolled back for the preview.
+       */
+      atOnce?: true
+      /**
+       * Imports the parsed table or stores its preview.
+       * @throws Refusal conflict if it is too late to process the file again
+       */
+      take(tx: Tx, taken: UploadReference, table: ParsedTable<F>): Promise<ImportRedirect>
+    }
+  | {
+      /** Schedules a background job that parses the file and calls `saveImportReading`. */
+      later(tx: Tx, taken: UploadReference): Promise<ImportRedirect>
+    }
+)
+
+declare module '#core' {
+  interface Module {
+    /**
+     * The module's import handlers, by import type.
+     * @throws Refusal if the caller may not upload that type of table now
+     */
+    imports?: Record<string, (deps: Deps, caller: Caller, about: ImportParameters) => Promise<ImportHandler>>
+  }
+}

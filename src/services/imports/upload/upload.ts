@@ -1,0 +1,82 @@
+// An uploaded table. Its file is kept for some days, so that it can be parsed again with the uploader's answers.
+import {entity, type Reader, rowById} from '#core'
+import {type Json, type Keys, readJson, seal, unseal} from '#lib'
+import type {ImportAnswers, TableReadReport} from '#lib/tables'
+import type {FormValues} from '#web'
+import type {ImportScope} from '../answer/answer.ts'
+
+declare module '#core' {
+  interface Database {
+    sentTable: SentTable
+  }
+}
+
+/**
+ * The database row of an uploaded table. The row has the id of its file and is deleted with the file. `location` is the
+ * result page. `draft` holds the answers not yet submitted, as JSON.
+ */
+export type SentTable = ImportScope & {
+  id: string
+  kind: string
+  accountId: string | null
+  location: string | null
+  contentSealed: string
+  draft: Json<FormValues> | null
+  version: number
+}
+
+/** Values from the upload form that say what the table is for, such as a year or an order. */
+export type ImportParameters = Readonly<Record<string, string>>
+
+/** The encrypted part of an upload's row. `answers` apply to this file only. */
+export type UploadContent = {
+  name: string
+  about: ImportParameters
+  answers: ImportAnswers
+  reading: TableReadReport | null
+}
+
+export type UploadedTable = SentTable & UploadContent
+
+export const uploadedTablesPath = '/tables'
+export const uploadedTablePath = (id: string): string => `${uploadedTablesPath}/${id}`
+
+/**
+ * The entity of uploaded tables. Each module lets users `read` their own uploads in its area, for as long as they may
+ * upload such tables.
+ */
+export const uploadedTables = entity('sentTable', {
+  subject: 'SentTable',
+  event: 'table.sent',
+  own: ['version'],
+  name: null,
+  // Nothing is logged, because the row holds names and values from the file.
+  unlogged: 'all',
+  page: {label: 'table.sent.one', href: uploadedTablePath, confidential: true},
+})
+
+const purpose = 'sent_table.content'
+
+export const encryptUploadContent = (keys: Keys, {name, about, answers, reading}: UploadContent): string =>
+  seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
+
+/** Decrypts an upload's row. Returns null if the encryption key is lost. */
+export function decryptUpload(keys: Keys, row: SentTable): UploadedTable | null {
+  try {
+    return {...row, ...readJson<UploadContent>(unseal(keys, purpose, row.contentSealed))}
+  } catch {
+    return null
+  }
+}
+
+/**
+ * Loads and decrypts an upload. Returns null if the file is deleted, or was uploaded before Mukda stored answers. The
+ * caller must check the permission.
+ */
+export async function findUploadedTable(
+  {db, keys}: {db: Reader; keys: Keys},
+  id: string | null,
+): Promise<UploadedTable | null> {
+  const row = id === null ? null : await rowById(db, 'sentTable', id)
+  return row ? decryptUpload(keys, row) : null
+}

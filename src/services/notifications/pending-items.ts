@@ -1,0 +1,59 @@
+// Collects somebody's tasks from the modules, as the home page does, and strips all personal data.
+
+import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
+import {blindIndex, once} from '#lib'
+import {holidayCalendar} from '#services/settings'
+import {collectTasks, isTaskPending, type Task} from '#services/tasks'
+import {addWorkingDays, type Day} from '#thai'
+import type {PendingNoticeItem} from './notice.ts'
+
+/**
+ * Collects a user's pending tasks from all modules, without personal data. `between` is awaited before each module.
+ * @throws any error of a module, because items missing from a partial result would later count as new
+ */
+export async function collectPendingNoticeItems(
+  deps: Deps,
+  caller: Caller,
+  between?: () => Promise<void>,
+): Promise<PendingNoticeItem[]> {
+  const found = new Map<string, PendingNoticeItem>()
+  const today = deps.clock.today()
+  const next = once(() => nextWorkingDay(deps, today))
+  for (const module of listEnabledModules(deps, caller).filter(({tasks}) => tasks)) {
+    await between?.()
+    const all = (await collectTasks(deps, caller, {modules: [module]})).filter(isTaskPending)
+    const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
+    for (const it of all.flatMap((it) => toNoticeItems(deps, module, it, near)))
+      found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
+  }
+  return [...found.values()]
+}
+
+/**
+ * Returns the next working day, so that a deadline can be notified on the last working day before it. In a year without
+ * a holiday table, only weekends are skipped.
+ */
+const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
+  addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
+
+/** Strips an item of personal data. A deadline adds an item of its own when it is near, and again when it is late. */
+function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day): PendingNoticeItem[] {
+  if (it.notice === 'none') return []
+  const day = it.dueOn ?? null
+  const today = clock.today()
+  // A count's link changes with what is counted, so the link is not part of its key.
+  const which = it.count === undefined ? [it.href, day] : it.label.values
+  const keyOf = (...more: unknown[]) =>
+    blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
+  const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
+  // Link to the home page instead, because without a session `/health` answers monitoring tools and does not redirect
+  // to sign-in.
+  const href = it.href.startsWith('/health') ? '/' : it.href
+  const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
+  const unlisted = payload.label === null || it.unlisted === true
+  const one = {...payload, unlisted, day, when, key: keyOf(), count: it.count ?? 1, latest: it.latest ?? ''}
+  return [
+    {...one, kind: it.notice ?? 'other'},
+    ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),
+  ]
+}

@@ -1,0 +1,44 @@
+// The published values are quoted from the tests of the R package jfa (github.com/koenderks/jfa).
+import test from 'ava'
+import {auditOffice} from '../../../../support/audit/audit-office.ts'
+
+test('the sampling calculator reproduces published sample sizes and upper error limits', async (t) => {
+  const {client} = (await auditOffice(t)).auditor
+  const ask = async (query: string) => (await client.getJson(`/audit/sampling/${query}`)).json()
+  // AICPA, Audit Sampling (2017), tables A-1, C-1 and A-3
+  t.is((await ask('size?method=attribute&confidence=95&tolerable=5&expected=2')).n, 181)
+  t.is((await ask('size?method=monetary&confidence=95&tolerable=10&expected=2')).n, 47)
+  t.is(Math.ceil((await ask('bound?method=attribute&confidence=95&n=25&deviations=0')).upperPercent * 10), 113)
+  // DCAA, EZ-Quant
+  t.is((await ask('size?method=attribute&confidence=90&tolerable=8&expected=0&population=500')).n, 27)
+  // Touw and Hoogduin (2011), pages 125 and 144
+  t.is((await ask('bound?method=attribute&confidence=90&n=102&deviations=0&population=1200')).upperItems, 25)
+  const {upperPercent} = await ask('bound?method=monetary&confidence=95&n=145&taints=0.4,-1,0.5,0.19887')
+  t.is(upperPercent.toFixed(6), '3.251936')
+  t.is((await ask('size')).answer, null)
+})
+
+test('invalid calculator input is rejected at its fields and is preserved', async (t) => {
+  const {client} = (await auditOffice(t)).auditor
+  const refusals = {
+    'size?method=x&confidence=100&tolerable=5&expected=5': ['method', 'confidence', 'expected'],
+    'size?method=attribute&confidence=95': ['tolerable'],
+    'size?method=attribute&confidence=99.99&tolerable=5&expected=4.9999&population=1000000000': ['tolerable'],
+    'size?method=monetary&confidence=95&tolerable=0.01': ['tolerable'],
+    'bound?method=attribute&confidence=95&n=60': ['deviations'],
+    'bound?method=attribute&confidence=95&n=60&deviations=61&population=59': ['deviations', 'population'],
+    'bound?method=monetary&confidence=95&n=60&deviations=2': ['deviations'],
+    'bound?method=monetary&confidence=95&n=1&taints=1,1': ['taints'],
+    'bound?method=monetary&confidence=95&n=1e99&taints=25': ['n', 'taints'],
+  }
+  for (const [query, fields] of Object.entries(refusals)) {
+    t.is((await client.getJson(`/audit/sampling/${query}`)).status, 422, query)
+    const {text} = await client.get(`/audit/sampling/${query}`)
+    t.deepEqual(
+      [...text.matchAll(/id="f-(\w+)-error"/g)].map(([, name]) => name),
+      fields,
+      query,
+    )
+  }
+  t.regex((await client.get('/audit/sampling/size?confidence=high')).text, /value="high"/)
+})

@@ -1,0 +1,89 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {newId} from '#lib'
+import {calculateRemainingWorkPeriod, spreadDueDates} from '#modules/audit/fieldwork/programme/due-days.ts'
+import {addDays, buildHolidayCalendar, isWorkingDay} from '#thai'
+import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  engagementWithTeam,
+  openTestEngagement,
+  procedureInput,
+  writeEngagementFixture,
+} from '../../../../support/audit/programmes.ts'
+import {quick} from '../../../../support/marks.ts'
+
+const songkran = ['2027-04-13', '2027-04-14', '2027-04-15'].map((day) => ({day, name: 'วันสงกรานต์'}))
+const calendar = buildHolidayCalendar(songkran, [2027])
+const day = fc.integer({min: 0, max: 330}).map((count) => addDays('2027-03-01', count))
+const span = fc
+  .tuple(day, fc.integer({min: 0, max: 30}))
+  .map(([fromDay, length]) => ({fromDay, toDay: addDays(fromDay, length)}))
+
+quick(test)(
+  'copied procedures get due dates on the remaining working days of the audit period, in their original order',
+  (t) => {
+    const timing = fc.record({
+      slots: fc.array(span, {maxLength: 3}),
+      months: fc.array(span, {maxLength: 2}),
+      personDays: fc.integer({min: 0, max: 60}),
+      auditors: fc.integer({min: 0, max: 3}),
+    })
+    fc.assert(
+      fc.property(timing, day, fc.array(fc.option(day), {minLength: 1, maxLength: 12}), (known, today, before) => {
+        const period = calculateRemainingWorkPeriod(known, today, calendar)
+        const days = spreadDueDates(before, period).map((due) => due ?? '')
+        const {basis} = period
+        for (const [at, due] of days.entries()) {
+          t.true(due >= today && isWorkingDay(due, calendar) !== false, due)
+          if (basis !== 'person-days') t.true(known[basis].some(({fromDay, toDay}) => fromDay <= due && due <= toDay))
+          const was = before[at]
+          t.true(before.every((other, its) => !was || !other || other > was || (days[its] ?? '') <= due))
+        }
+        t.is(days.toSorted().at(-1), period.days.at(-1))
+      }),
+      {numRuns: 150, seed: 1},
+    )
+  },
+)
+
+quick(test)(
+  'the audit period comes from the schedule, otherwise from the plan’s months, otherwise from the person-days',
+  (t) => {
+    const timing = {
+      slots: [{fromDay: '2027-04-09', toDay: '2027-04-18'}],
+      months: [{fromDay: '2027-04-01', toDay: '2027-04-30'}],
+      personDays: 5,
+      auditors: 2,
+    }
+    const on = (today: string) => calculateRemainingWorkPeriod(timing, today, calendar)
+    t.deepEqual(on('2027-01-15'), {basis: 'slots', days: ['2027-04-09', '2027-04-12', '2027-04-16']})
+    t.deepEqual(on('2027-04-17').basis, 'months')
+    t.deepEqual(on('2027-04-29'), {basis: 'months', days: ['2027-04-29', '2027-04-30']})
+    t.deepEqual(on('2027-05-01'), {basis: 'person-days', days: ['2027-05-03', '2027-05-04', '2027-05-05']})
+  },
+)
+
+test('procedures copied from another programme or from the library get due dates within the new engagement', async (t) => {
+  const {deps, head, headId, unit, agency, base} = await engagementWithTeam(t)
+  for (const [what, dueOn] of Object.entries({ก: '29/1/2570', ข: '20/1/2570', ค: '29/1/2570'}))
+    await postAccepted(t, head, `${base}/procedures`, procedureInput({what, dueOn}))
+  const engagementId = await openTestEngagement(deps, head.caller, unit, agency, 'ครั้งต่อไป')
+  const slot = {engagementId, officialId: headId, fromDay: '2027-04-05', toDay: '2027-04-18', personDays: 6}
+  await writeEngagementFixture(deps, ({db, now}) =>
+    db
+      .insertInto('engagementSlot')
+      .values({...slot, id: newId(), reason: null, recordedAt: now, recordedByName: 'นภา', version: 1})
+      .execute(),
+  )
+  const next = `/audit/engagements/${engagementId}/programme`
+  const days = async () => (await readPageJson(head, next)).items.map(({dueOn}: {dueOn: string}) => dueOn)
+  const said = (await readPageJson(head, next)).copy.follows[0]
+  await postAccepted(t, head, `${next}/copy`)
+  // 6 April and 13 to 15 April are holidays
+  t.deepEqual(await days(), ['2027-04-16', '2027-04-08', '2027-04-16'])
+  t.regex(said, /5 เม\.ย\. 2570 ถึง 16 เม\.ย\. 2570/)
+  for (const what of ['ง', 'จ', 'ฉ']) await postAccepted(t, head, '/audit/procedures', procedureInput({what}))
+  const ids = (await readPageJson(head, '/audit/procedures')).items.map(({id}: {id: string}) => id)
+  await postAccepted(t, head, `${next}/library`, {ids})
+  t.deepEqual((await days()).slice(3), ['2027-04-07', '2027-04-09', '2027-04-16'])
+})

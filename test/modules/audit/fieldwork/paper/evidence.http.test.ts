@@ -1,0 +1,98 @@
+import {request} from 'node:http'
+import test from 'ava'
+import {createExternalPeer, workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
+
+const pdf = (text: string) => Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${text}\n`)])
+const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
+
+test('evidence is stored with its hash, and a duplicate file is rejected with the working paper that already has it', async (t) => {
+  const {auditor, paper, read} = await workingPaperOffice(t)
+  const first = await paper()
+  const second = await paper()
+  const bytes = pdf('ใบสำคัญ')
+  t.is((await auditor.client.upload(`${first}/evidence`, {}, file('ใบสำคัญ.pdf', bytes))).status, 303)
+  const [kept] = (await read(auditor, first)).evidence
+  t.like(kept, {name: 'ใบสำคัญ.pdf', edition: 'ฉบับที่ 1'})
+  t.is(kept.sha256.length, 64)
+  t.is(kept.hash, kept.sha256.slice(0, 12))
+  const again = await auditor.client.upload(`${second}/evidence`, {}, file('ชื่ออื่น.pdf', bytes))
+  t.is(again.status, 422)
+  t.regex(again.text, /แนบอยู่แล้วในกระดาษทำการ A-1/)
+  t.is((await read(auditor, second)).evidence.length, 0)
+  t.is((await auditor.client.upload(`${second}/evidence`, {}, file('x.pdf', sampleFileBytes.exe))).status, 422)
+  t.is((await auditor.client.post(`${second}/evidence`, {})).status, 422, 'no file is told at the field')
+})
+
+test('replaced evidence is kept as an earlier version, and the sign-off shows that it covered that version', async (t) => {
+  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
+  const path = await paper()
+  await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
+  const [old] = (await read(auditor, path)).evidence
+  await sign(auditor, path)
+  await review(chief, path)
+  const at = `${path}/evidence/${old.id}`
+  t.is((await auditor.client.post(`${at}/removal`)).status, 409, 'a signature rests on it')
+  t.is((await auditor.client.upload(`${at}/replacement`, {}, file('ข.pdf', pdf('ใหม่')))).status, 303)
+  const page = await read(auditor, path)
+  t.is(page.badge.label, 'ร่าง', 'what was signed is not what stands there')
+  t.like(page.evidence[0], {name: 'ข.pdf', edition: 'ฉบับที่ 2'})
+  t.like(page.evidence[0].earlier[0], {name: 'ก.pdf', sha256: old.sha256})
+  for (const {content} of page.signatures) t.is(content.evidence[0].sha256, old.sha256)
+  t.is((await auditor.client.get(old.href)).status, 200, 'the old content is still there')
+  t.is((await auditor.client.upload(`${at}/replacement`, {}, file('ค.pdf', pdf('อีก')))).status, 409, 'once')
+  t.is((await auditor.client.post(`${path}/evidence/${page.evidence[0].id}/removal`)).status, 303)
+  t.like((await read(auditor, path)).evidence[0], {name: 'ก.pdf'}, 'it stands again')
+})
+
+test('downloading evidence is recorded in the audit trail, and requires permission to read the working paper', async (t) => {
+  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await workingPaperOffice(t)
+  const path = await paper()
+  await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
+  const {href} = (await read(auditor, path)).evidence[0]
+  const outsider = await createExternalPeer(deps, engagementId, chief.client)
+  t.is((await outsider.client.get(href)).status, 200)
+  const taken = await deps.db.selectFrom('event').select('actor').where('type', '=', 'files.file.downloaded').execute()
+  t.is(taken.length, 1)
+  const head = await staff('unit-head', 'คลัง', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
+  t.is((await head.client.get(href)).status, 404)
+})
+
+test('an interrupted upload of a large evidence file stores nothing and can be retried', async (t) => {
+  const {deps, auditor, paper, read} = await workingPaperOffice(t)
+  const path = await paper()
+  const {url} = auditor.client
+  const head =
+    '--line\r\nContent-Disposition: form-data; name="file"; filename="a.pdf"\r\nContent-Type: application/pdf\r\n\r\n'
+  const counts = async () => ({
+    files: (await deps.db.selectFrom('file').select('id').execute()).length,
+    chunks: (await deps.db.selectFrom('fileChunk').select('fileId').execute()).length,
+    evidence: (await deps.db.selectFrom('evidence').select('id').execute()).length,
+    version: (await read(auditor, path)).version,
+  })
+  const before = await counts()
+  await new Promise<void>((resolve) => {
+    const sent = request(`${url}${path}/evidence`, {
+      method: 'POST',
+      headers: {
+        origin: url,
+        cookie: auditor.cookie,
+        'content-type': 'multipart/form-data; boundary=line',
+        'content-length': 25 * 1024 * 1024,
+      },
+    })
+    sent.on('error', () => resolve())
+    sent.write(head)
+    sent.write(Buffer.concat([sampleFileBytes.pdf, Buffer.alloc(12 * 1024 * 1024, 32)]), () =>
+      sent.destroy(new Error('broken')),
+    )
+  })
+  t.deepEqual(await counts(), before)
+  const whole = Buffer.concat([sampleFileBytes.pdf, Buffer.alloc(24 * 1024 * 1024, 32)])
+  t.is(
+    (await auditor.client.upload(`${path}/evidence`, {}, file('a.pdf', whole))).status,
+    303,
+    'and it can be sent again',
+  )
+  t.is((await read(auditor, path)).evidence.length, 1)
+})

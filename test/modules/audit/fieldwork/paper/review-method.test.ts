@@ -1,0 +1,82 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {
+  findAvailableReviewMethod,
+  listReviewMethodStatuses,
+  type ReviewParams,
+} from '#modules/audit/fieldwork/programme/review-method.ts'
+
+const somchai = {accountId: 'somchai', officialId: 'o-somchai'}
+const malee = {accountId: 'malee', officialId: 'o-malee'}
+
+const asked = (more: Partial<ReviewParams> = {}): ReviewParams => ({
+  auditors: [somchai, malee],
+  preparerIds: ['somchai'],
+  peers: [],
+  preparedOn: '2027-01-10',
+  today: '2027-01-20',
+  secondLookDays: 3,
+  ...more,
+})
+const openWays = (of: ReviewParams) =>
+  listReviewMethodStatuses(of)
+    .filter(({open}) => open)
+    .map(({way}) => way)
+
+test('when another auditor of the unit can review, a self-check is not allowed', (t) => {
+  t.deepEqual(openWays(asked()), ['colleague'])
+  t.is(findAvailableReviewMethod(asked(), 'malee'), 'colleague')
+  t.is(findAvailableReviewMethod(asked(), 'somchai'), null)
+})
+
+test('an auditor who is listed as a preparer by official ID instead of account ID cannot review', (t) => {
+  const anan = {accountId: 'anan', officialId: 'o-anan'}
+  const three = asked({auditors: [somchai, malee, anan], preparerIds: ['somchai', 'o-malee']})
+  t.is(findAvailableReviewMethod(three, 'malee'), null)
+  t.is(findAvailableReviewMethod(three, 'anan'), 'colleague')
+})
+
+test('a sole auditor may self-check only once the waiting period has passed', (t) => {
+  const alone = asked({auditors: [somchai], today: '2027-01-12'})
+  t.is(findAvailableReviewMethod(alone, 'somchai'), null)
+  t.is(listReviewMethodStatuses(alone).at(-1)?.reason.key, 'reviewWay.closed.tooEarly')
+  t.is(findAvailableReviewMethod({...alone, today: '2027-01-13'}, 'somchai'), 'second-look')
+})
+
+test('when a peer reviewer is appointed, the peer reviews and a sole auditor may not self-check', (t) => {
+  const peered = asked({auditors: [somchai], peers: [{accountId: 'peer'}]})
+  t.deepEqual(openWays(peered), ['peer'])
+  t.is(findAvailableReviewMethod(peered, 'peer'), 'peer')
+  t.is(findAvailableReviewMethod(peered, 'somchai'), null)
+})
+
+test('a preparer who is also appointed as peer reviewer does not count as a peer', (t) => {
+  t.is(
+    findAvailableReviewMethod(asked({auditors: [somchai], peers: [{accountId: 'somchai'}]}), 'somchai'),
+    'second-look',
+  )
+})
+
+test('no review method is available before the preparer has signed, and each gives that reason', (t) => {
+  const ways = listReviewMethodStatuses(asked({preparedOn: null}))
+  t.true(ways.every(({open, reason}) => !open && reason.key === 'reviewWay.closed.notPrepared'))
+})
+
+test('for any auditors and peers, someone can review after the waiting period, and a preparer only by a self-check', (t) => {
+  const ids = ['a', 'b', 'c', 'd']
+  const some = fc.subarray(ids)
+  fc.assert(
+    fc.property(fc.subarray(ids, {minLength: 1}), some, some, fc.nat(10), (auditors, preparers, peers, days) => {
+      const of = asked({
+        auditors: auditors.map((accountId) => ({accountId, officialId: null})),
+        preparerIds: preparers,
+        peers: peers.map((accountId) => ({accountId})),
+        preparedOn: '2027-01-01',
+        today: `2027-01-${String(1 + days).padStart(2, '0')}`,
+      })
+      const found = ids.map((id) => ({id, way: findAvailableReviewMethod(of, id)})).filter(({way}) => way !== null)
+      for (const {id, way} of found) if (way !== 'second-look') t.false(preparers.includes(id))
+      if (days >= 3) t.true(found.length > 0)
+    }),
+  )
+})

@@ -1,0 +1,131 @@
+import test, {type ExecutionContext} from 'ava'
+import {readTable} from '#lib/tables'
+import {populationForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
+import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
+import {
+  applyTableLayouts,
+  type CleanTable,
+  type Layout,
+  tableLayouts,
+  writeThirdPartyWorkbook,
+} from '../../../../support/formats/table-forms.ts'
+import {quick} from '../../../../support/marks.ts'
+
+const once = onceOf(test)
+const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
+const register: CleanTable = {
+  headings: ['เลขที่ฎีกา', 'รายการ', 'จำนวนเงิน'],
+  rows: items.map((item, at) => [item, 'ค่าวัสดุ', 500 + at]),
+}
+
+async function desk(t: ExecutionContext) {
+  const {auditor, paper, read} = await workingPaperOffice(t)
+  const path = await paper()
+  const {client} = auditor
+  async function send(table: CleanTable, forms: Layout[], more = {}) {
+    const version = String((await read(auditor, path)).version)
+    const fields = {population: 'workbook', method: 'random', size: '4', seed: '7', version, ...more}
+    return client.upload(`${path}/sample`, fields, {
+      field: 'file',
+      name: 'ก.xlsx',
+      bytes: writeThirdPartyWorkbook(applyTableLayouts(table, forms)),
+    })
+  }
+  return {client, address: path, send, sample: async () => (await read(auditor, path)).sample}
+}
+
+const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
+  populationFromTable(readTable(applyTableLayouts(table, forms), populationForm(heading), {today: '2026-12-01'}), '')
+    .lines
+
+once(
+  'a workbook in any layout gives the same sample as its pasted items, once any skipped rows are confirmed',
+  async (t) => {
+    const {client, address, send, sample} = await desk(t)
+    await send(register, [], {population: 'list', lines: items.join('\n')})
+    const {drawn} = await sample()
+    t.is((await send(register, [])).location, address)
+    t.like(await sample(), {drawn, source: 'ก.xlsx · เลขที่ฎีกา'})
+    for (const layout of tableLayouts) {
+      const {location} = await send(register, [layout], {column: 'เลขที่ฎีกา'})
+      if (layout === 'total' || location !== address)
+        t.is((await answerImportQuestions(client, location)).location, address, layout)
+      t.deepEqual((await sample()).drawn, drawn, layout)
+    }
+  },
+)
+
+quick(test)(
+  'title, total, signature and repeated header rows are excluded from the population in any combination',
+  (t) => {
+    const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
+    for (const forms of layoutCombinations) {
+      for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
+      if (!forms.includes('counted')) t.deepEqual(linesOf(register, forms, ''), items, forms.join())
+    }
+  },
+)
+
+quick(test)('items that only look like notes or totals stay in the population', (t) => {
+  const odd = [
+    '1',
+    '#12',
+    '(3) ค่าน้ำ',
+    '* ด่วน',
+    'วันที่ 5 ค่าไฟ',
+    'ผู้ตรวจการ',
+    'นายสมชาย',
+    'รวมมิตร',
+    'Total Access',
+    'SUM001',
+    '-',
+    'หมายเหตุประกอบงบ',
+  ]
+  for (const beside of [[], [null], [2], ['ร้าน', 20]]) {
+    const table = {headings: ['ชื่อ', 'ก', 'ข'].slice(0, beside.length + 1), rows: odd.map((item) => [item, ...beside])}
+    for (const heading of ['', 'ชื่อ'])
+      for (const forms of [[], ['total', 'repeated']] as Layout[][]) t.deepEqual(linesOf(table, forms, heading), odd)
+  }
+  t.deepEqual(linesOf({headings: ['ชื่อ'], rows: odd.map((item) => [item])}, ['title', 'repeated'], 'ชื่อ'), odd)
+  t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
+})
+
+quick(test)(
+  'a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet',
+  (t) => {
+    const list = applyTableLayouts({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
+    const table = readTable([...list, ...applyTableLayouts(register, [])], populationForm(''), {today: '2026-12-01'})
+    t.is(populationFromTable(table, 'ก').source, 'ก · ฎีกา')
+    t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
+  },
+)
+
+test('an unknown column name causes a question, whose answer is saved and applies only to that name', async (t) => {
+  const {client, address, send, sample} = await desk(t)
+  const {location} = await send(register, [], {column: 'เรื่อง'})
+  t.is((await answerImportQuestions(client, location, {รายการ: 'item'})).location, address)
+  t.is((await client.get(location ?? '')).status, 404)
+  t.is((await send(register, [], {column: 'เรื่อง'})).location, address)
+  t.is((await sample()).source, 'ก.xlsx · รายการ')
+  await send(register, [])
+  t.is((await sample()).source, 'ก.xlsx · เลขที่ฎีกา')
+})
+
+once('no sample is drawn if the population has an error cell or is smaller than the sample size', async (t) => {
+  const {client, send, sample} = await desk(t)
+  const broken = {...register, rows: [...register.rows, ['#N/A']]}
+  for (const {status, text} of [
+    await send(broken, []),
+    await answerImportQuestions(client, (await send(broken, ['total'])).location),
+  ]) {
+    t.is(status, 422)
+    t.regex(text, /อ่านรายการในแถว 14 ไม่ได้/)
+  }
+  t.regex(
+    (await answerImportQuestions(client, (await send(register, ['total'], {size: '13'})).location)).text,
+    /ซึ่งมี 12 รายการ/,
+  )
+  t.is(await sample(), null)
+})

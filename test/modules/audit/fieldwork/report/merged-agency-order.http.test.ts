@@ -1,0 +1,15 @@
+import test from 'ava'
+import {setUpFindingResponses} from '../../../../support/answers.ts'
+import {readPageJson} from '../../../../support/audit/audit-plans.ts'
+
+test('a report can propose an order on the finding of an agency that was merged since', async (t) => {
+  const {auditor, agency, id, report, several, merge} = await setUpFindingResponses(t)
+  const findings = await several('เบิกเกินสิทธิ')
+  const unaudited = 'สำนักงานพลังงานจังหวัดมุกดาหาร'
+  for (const name of ['สำนักงานคลังจังหวัดมุกดาหาร', unaudited]) await merge(name, 'สำนักงานที่ดินจังหวัดมุกดาหาร')
+  const {options} = (await readPageJson(auditor, `${report}/orders/new`)).form.fields.agencyId
+  t.true(options.some(({value}: {value: string}) => value === agency))
+  const what = 'ให้เรียกเงินคืน'
+  t.is((await auditor.client.post(`${report}/orders`, {agencyId: id(unaudited), what})).status, 422)
+  t.is((await auditor.client.post(`${report}/orders`, {agencyId: agency, what, findings})).status, 303)
+})

@@ -1,0 +1,188 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {auditMail} from '#modules/audit/fieldwork/report/distribution.mail.ts'
+import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
+import {giveOrdersInput, postAccepted, readPageJson, takeNoteInput} from '../../../../support/audit/audit-plans.ts'
+import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
+import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
+import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
+import {readWordXml} from '../../../../support/formats/word.ts'
+
+const pasted = (word: string) => `พบดังนี้\r\n๑.\t${word}\r\nฎีกา\tบาท\r\n<${word}>\t1,200.00\r\n`
+const laidOut = (word: string) =>
+  new RegExp(`<span>๑\\.</span> <span>${word}</span>.*?>&lt;${word}&gt;</td><td[^>]*class="number"`, 's')
+
+test('lists and tables pasted into a finding or its response keep their formatting on every page, in print and in Word', async (t) => {
+  const office = await setUpFindingResponses(t)
+  const {auditor, contact, governor, report, address} = office
+  const id = await office.issued({recommendation: pasted('เสนอ')})
+  await office.answers(id, findingResponseInput({action: pasted('ตอบ')}))
+  const shows = async (who: typeof auditor, path: string, ...words: string[]) => {
+    for (const word of words) t.regex((await who.client.get(path)).text, laidOut(word), path)
+  }
+  await shows(contact, `/audits/findings/${id}`, 'เสนอ', 'ตอบ')
+  for (const path of [`/audit/findings/${id}`, `/audit/findings/${id}/print`, `${report}/print`])
+    await shows(auditor, path, 'เสนอ', 'ตอบ')
+  for (const path of [report, `${report}/draft-letter`, `${address}/follow-up/print`])
+    await shows(auditor, path, 'เสนอ')
+  const file = await fetch(`${auditor.client.url}${report}/print?as=word`, {headers: {cookie: auditor.cookie}})
+  t.regex(
+    await readWordXml(await file.bytes()),
+    /<w:b\/>(?:(?!<w:r>).)*>ข้อเสนอแนะ<.*?w:hanging.*?<w:tbl>.*?&lt;เสนอ&gt;/,
+  )
+  const edition = await office.amends(id, {cause: pasted('แก้')})
+  await office.issues(edition)
+  for (const path of [edition, `${edition}/print`]) await shows(governor, path, 'เสนอ', 'แก้')
+})
+
+test('pasted lists and tables keep their formatting in a working paper and an urgent report', async (t) => {
+  const {auditor, address, add} = await setUpFindingResponses(t)
+  const paper = await postAccepted(t, auditor, `${address}/papers`, {
+    reference: 'A-1',
+    title: 'ฎีกา',
+    result: pasted('พบ'),
+  })
+  const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '15/1/2570', conditionFound: pasted('พบ')})
+  for (const path of [paper, `${paper}/print`, `${finding}/urgent-report/print`])
+    t.regex((await auditor.client.get(path)).text, laidOut('พบ'), path)
+})
+
+test('the report names the agency, the team and the samples used in the working papers', async (t) => {
+  const {deps, auditor, report, engagement, unit} = await setUpFindingResponses(t)
+  const ledger = await insertTestLedger(deps, await engagement(), 'payments', [{}, {}, {}])
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
+  const drawn = (['monetary', 'strata'] as const).map((kind) => ({
+    id: newId(),
+    ledgerId: ledger.id,
+    unitId: unit,
+    kind,
+    parameters: '{}',
+    rowCount: 2,
+    ...recorded,
+  }))
+  await writeFixture(deps, (db) => db.insertInto('ledgerResult').values(drawn).execute())
+  const sample = JSON.stringify({method: 'random', count: 1240, size: 60})
+  await insertTestWorkingPaper(deps, await engagement(), 'A-1', {sample, ledgerResults: JSON.stringify(drawn.slice(1))})
+  const text = await fetchPageText(auditor, `${report}/print`)
+  t.regex(text, /หน่วยรับตรวจ สำนักงานคลัง\S+ คณะผู้ตรวจสอบ \S*หนึ่ง \S+ \(หัวหน้าคณะ\) \S*สอง/)
+  t.regex(text, /\(A-1\) สุ่มอย่างง่าย 1,240 60 [^(]+\(A-1\) สุ่มแบบแบ่งชั้น 3 2 ผลตาม/)
+})
+
+async function decided(t: ExecutionContext, outcome: Record<string, string>) {
+  const office = await setUpFindingResponses(t)
+  const {auditor, report, address} = office
+  const letter = `${report}/letter`
+  await office.answers(await office.issued())
+  const agencyId = office.id('สำนักงานที่ดินจังหวัดมุกดาหาร')
+  await postAccepted(t, auditor, `${report}/orders`, {agencyId, what: 'ให้เรียกเงินคืน', byWhen: '31/3/2570'})
+  const decision = await office.sendsUp()
+  t.is((await auditor.client.get(letter)).status, 404)
+  await postAccepted(t, office.governor, `${decision}/signature`, outcome)
+  const sends = (number: string, others = 'สำนักงานคลังจังหวัดมุกดาหาร') =>
+    postAccepted(t, auditor, `${address}/distribution/report`, {
+      others,
+      letter: number,
+      sentOn: '15/1/2570',
+      way: 'letter',
+    })
+  return {...office, letter, sends}
+}
+
+test('the covering letter contains the governor’s orders, and no longer changes once it is sent to the auditee', async (t) => {
+  const {auditor, stranger, report, letter, sends, bring} = await decided(t, {...giveOrdersInput, words: 'ให้เร่งรัด'})
+  t.is((await readPageJson(auditor, report)).coveringLetter, letter)
+  t.is((await stranger.client.get(letter)).status, 404)
+  t.regex(await fetchPageText(auditor, letter), /เรียน \S*คลัง\S+, \S*ที่ดิน.*สิ่งที่ส่งมาด้วย.*ให้เรียกเงินคืน.*31 มีนาคม.*ให้เร่งรัด/)
+  await sends('มห 1', 'กรมบัญชีกลาง')
+  t.like(await readPageJson(auditor, letter), {letter: null, date: null})
+  await sends('มห 2')
+  await bring({title: 'ชื่อใหม่'})
+  await sends('มห 3', 'สตง.')
+  t.like(await readPageJson(auditor, letter), {letter: 'มห 2', title: 'แจ้งผลการตรวจสอบการเบิกจ่าย'})
+})
+
+test('a mistyped covering letter number is corrected in the distribution list, and an amended report needs a new letter', async (t) => {
+  const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, giveOrdersInput)
+  await sends('มห 2')
+  await sends('มห 20')
+  await postAccepted(t, auditor, (await readPageJson(auditor, `${address}/distribution`)).papers[2].rows[0].mistake, {
+    reason: 'พิมพ์เลขผิด',
+  })
+  await postAccepted(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
+  t.is((await readPageJson(auditor, letter)).letter, 'มห 20')
+  await postAccepted(t, governor, `${await sendsUp()}/signature`, giveOrdersInput)
+  t.like(await readPageJson(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
+})
+
+test('the covering letter is emailed with the report only once the letter has a number', async (t) => {
+  const {deps, auditor, engagementId, sends} = await decided(t, giveOrdersInput)
+  async function enclosed() {
+    const report = (await auditMail.papers(deps, auditor.caller, engagementId)).find(({name}) => name === 'report')
+    return (await report?.contentFor(null))?.enclosures?.length
+  }
+  t.is(await enclosed(), 1)
+  await sends('มห 2')
+  t.is(await enclosed(), 2)
+})
+
+test('the covering letter omits the proposed orders if the governor only took note', async (t) => {
+  const {auditor, letter} = await decided(t, takeNoteInput)
+  t.notRegex(await fetchPageText(auditor, letter), /สั่งการ|ให้เรียกเงินคืน|ที่ดิน/)
+})
+
+test('the follow-up report mentions a withdrawn finding with its reason, and does not count it', async (t) => {
+  const office = await setUpFindingResponses(t)
+  const [first = ''] = await office.several('ค่าเช่าบ้าน', 'เงินยืม')
+  const own = `${office.address}/follow-up/print`
+  const period = (from: string) => `/audit/findings/report?from=${from}&to=31/1/2570`
+  const edition = await office.withdraws(first)
+  t.notRegex(await fetchPageText(office.chief, own), /ถอน/)
+  await office.issues(edition)
+  for (const path of [own, period('15/1/2570')])
+    t.regex(await fetchPageText(office.chief, path), /ทั้งหมด 1 ข้อ.*ข้อตรวจพบที่ 1 ค่าเช่าบ้าน.*ถอนเมื่อวันที่ 15.*ได้รับยกเว้นแล้ว/)
+  t.notRegex(await fetchPageText(office.chief, period('16/1/2570')), /ถอน/)
+})
+
+test('the report shows the name of the chief auditor who submitted it, and the covering letter shows the name of its approver', async (t) => {
+  const {auditor, chief, governor, report, letter} = await decided(t, giveOrdersInput)
+  for (const [path, {caller}] of [
+    [`${report}/print`, chief],
+    [letter, governor],
+  ] as const) {
+    const name = `(${caller.actor.name})`
+    t.true((await fetchPageText(auditor, path)).includes(name), path)
+    const file = await fetch(`${auditor.client.url}${path}?as=word`, {headers: {cookie: auditor.cookie}})
+    t.true((await readWordXml(await file.bytes())).replace(/<[^>]+>|\u200b/g, '').includes(name), `${path} in Word`)
+  }
+})
+
+test('the form for a new order is prefilled with the first recommendation that has no order yet', async (t) => {
+  const {auditor, agency, report, add, issued} = await setUpFindingResponses(t)
+  await add({recommendation: 'ให้เรียกเงินคืน'})
+  await issued({recommendation: 'ให้ทำทะเบียนคุม'})
+  const suggested = async () => (await readPageJson(auditor, `${report}/orders/new`)).form.fields.what.value
+  for (const words of [/^ให้เรียกเงินคืน/, /^ให้ทำทะเบียนคุม/]) {
+    const what = await suggested()
+    t.regex(what, words)
+    await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what})
+  }
+  t.falsy(await suggested())
+})
+
+test('the report begins with the audit’s origin and the proposed orders, and does not change after it is signed', async (t) => {
+  const office = await setUpFindingResponses(t)
+  const {deps, auditor, governor, report, agency} = office
+  const order = (specialLetter: string) =>
+    writeFixture(deps, (db) => db.updateTable('engagement').set({specialLetter, specialDueOn: '2027-01-29'}).execute())
+  await order('มห 1/77')
+  await office.answers(await office.issued())
+  await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้ตั้งกรรมการ'})
+  const first = /ที่มา.*มห 1\/77.*29 มกราคม.*บทสรุปผู้บริหาร.*ให้ตั้งกรรมการ.*คณะผู้ตรวจสอบ.*ข้อตรวจพบที่ 1/s
+  const signature = `${await office.sendsUp()}/signature`
+  await order('มห 1/78')
+  t.is((await governor.client.post(signature, giveOrdersInput)).status, 409)
+  await order('มห 1/77')
+  await postAccepted(t, governor, signature, giveOrdersInput)
+  await order('มห 1/78')
+  t.regex(await fetchPageText(auditor, `${report}/print`), first)
+})

@@ -1,0 +1,55 @@
+import test, {type ExecutionContext} from 'ava'
+import {postAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../../../support/audit/follow-up.ts'
+
+const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
+
+async function answeredFinding(t: ExecutionContext) {
+  const office = await auditedAgency(t)
+  const id = await office.issued()
+  await office.answered(id)
+  return {
+    ...office,
+    id,
+    agencyPath: `/audits/findings/${id}`,
+    path: `/audit/findings/${id}`,
+    htmlOf: async (path: string) => (await office.chief.client.get(path)).text,
+  }
+}
+
+test('Today links to the extension decision form, which starts with both due dates and the auditee’s reason', async (t) => {
+  const {contact, agencyPath, path, htmlOf} = await answeredFinding(t)
+  await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
+  t.true((await htmlOf('/')).includes(`${path}/extension`))
+  t.regex(await htmlOf(`${path}/extension`), /31 มีนาคม พ.ศ. 2570.*30 มิถุนายน พ.ศ. 2570.*รอใบสำคัญ.*name="outcome"/s)
+  t.regex(await htmlOf(path), /\/extension".*รอใบสำคัญ.*id="parts"/s)
+})
+
+test('Today links to the verification and closure forms, which start with the latest follow-up and its files', async (t) => {
+  const {auditor, head, id, agencyPath, path, htmlOf, rowOf} = await answeredFinding(t)
+  await head.client.upload(`${agencyPath}/progress`, {words: 'เรียกคืนครบแล้ว', percent: '100'}, evidence)
+  t.true((await htmlOf('/')).includes(`${path}/verification`))
+  t.regex(await htmlOf(`${path}/verification`), /เรียกคืนครบแล้ว.*หลักฐาน\.txt.*name="outcome"/s)
+  const version = String((await rowOf(id)).version)
+  await postAccepted(t, auditor, `${path}/verification`, {
+    outcome: 'verified',
+    onDay: '15/1/2570',
+    words: 'ตรวจครบ',
+    version,
+  })
+  t.true((await htmlOf('/')).includes(`${path}/closure`))
+  t.regex(await htmlOf(`${path}/closure`), /ตรวจครบ.*name="words"/s)
+})
+
+test('a finding that awaits verification shows that state once, in its header', async (t) => {
+  const {chief, head, agencyPath, path, htmlOf} = await answeredFinding(t)
+  await postAccepted(t, head, `${agencyPath}/progress`, {words: 'ครบ', percent: '100'})
+  t.is((await readPageJson(chief, path)).badge.label, 'รอยืนยันผล')
+  t.is((await htmlOf(path)).match(/รอยืนยันผล/g)?.length, 1)
+})
+
+test('an agency’s request for an extension is among the requests on the chief auditor’s Today', async (t) => {
+  const {chief, contact, agencyPath, path} = await answeredFinding(t)
+  await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
+  t.like((await chief.client.getJson('/')).json().queue, [{section: 'request', href: `${path}/extension`}])
+})

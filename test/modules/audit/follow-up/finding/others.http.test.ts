@@ -1,0 +1,170 @@
+import {read as readWorkbook, write} from '@e965/xlsx'
+import test from 'ava'
+import {fetchPageText} from '../../../../support/answers.ts'
+import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
+import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
+
+const others = '/audit/findings/others'
+
+test('the findings list shows an external finding’s letter number, amounts and overdue reply', async (t) => {
+  const {auditor, governor, head, agency} = await auditedAgency(t)
+  const finding =
+    (await submitWithTextFile(auditor, others, externalFindingInput(agency, {toReturn: '40,000'}), 'หนังสือ.txt'))
+      .location ?? ''
+  await postAccepted(t, auditor, `${finding}/follow-ups`, {
+    onDay: '5/1/2570',
+    words: 'ก',
+    returned: '1,500',
+    version: '1',
+  })
+  await postAccepted(
+    t,
+    auditor,
+    others,
+    externalFindingInput(agency, {sourceLetter: 'ตผ 2', replyDueOn: '', damage: ''}),
+  )
+  const board = await readPageJson(governor, '/audit/findings?what=reply')
+  t.is(board.items.length, 1)
+  t.like(board.items[0], {
+    letter: 'ตผ 0056/12',
+    reply: {late: true, label: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)'},
+    money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
+  })
+  t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
+  t.true(
+    (await readPageJson(governor, '/')).tiles.some(({href}: {href: string}) => href === '/audit/findings?what=reply'),
+  )
+  for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
+    t.is((await governor.client.get(page)).status, 200)
+  t.regex((await head.client.get(`/audits/findings/${idFromPath(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)
+  const [scan] = (await readPageJson(auditor, finding)).files
+  t.deepEqual([(await governor.client.get(scan.href)).status, (await head.client.get(scan.href)).status], [200, 404])
+  const less = await auditor.client.post(
+    `${finding}/correction`,
+    externalFindingInput(agency, {toReturn: '1,000', reason: 'ก', version: '2'}),
+  )
+  t.regex(extractFormErrors(less.text), /ไม่น้อยกว่าจำนวนที่ส่งคืนแล้ว/)
+  t.regex(
+    (await auditor.client.get(`${finding}/print`)).text.replace(/<[^>]*>|\u200b/g, ''),
+    /ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน/,
+  )
+})
+
+test('findings from the same external letter share its scan, and a finding from another letter does not', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  await submitWithTextFile(auditor, others, externalFindingInput(agency), 'หนังสือ.txt')
+  const second = await postAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
+  t.like(await readPageJson(auditor, second), {filesOfLetter: true, files: [{name: 'หนังสือ.txt', removal: null}]})
+  const foreign = await postAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
+  t.deepEqual((await readPageJson(auditor, foreign)).files, [])
+})
+
+test('one reply can cover several findings of an external letter, set the next reply’s due date, and be withdrawn', async (t) => {
+  const {auditor, governor, agency, rowOf, issued} = await auditedAgency(t)
+  const first = await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const typed = (await readPageJson(auditor, `${others}/new?letterOf=${idFromPath(first)}`)).form.fields
+  t.like(typed, {sourceLetter: {value: 'ตผ 0056/12'}, title: {value: ''}})
+  const second = await postAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
+  const foreign = await postAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
+  const form = `${first}/source-reply`
+  const reply = {
+    letter: 'มห 0017.6/9',
+    sentOn: '8/1/2570',
+    nextDueOn: '8/3/2570',
+    also: idFromPath(second),
+    version: '1',
+  }
+  const wrong = await auditor.client.post(form, {...reply, letter: '', sentOn: '1/11/2569', nextDueOn: '1/11/2569'})
+  t.is(extractFormErrors(wrong.text).split('; ').length, 3)
+  t.is((await auditor.client.post(form, {...reply, also: idFromPath(foreign)})).status, 422)
+  t.is((await governor.client.post(form, reply)).status, 403)
+  t.is((await auditor.client.get(`/audit/findings/${await issued()}/source-reply`)).status, 404)
+  t.is((await submitWithTextFile(auditor, form, reply, 'ตอบ.txt')).status, 303)
+  t.is((await auditor.client.post(form, reply)).status, 409)
+  const due = () => Promise.all([first, second, foreign].map(async (each) => (await rowOf(each)).replyDueOn))
+  t.deepEqual(await due(), ['2027-03-08', '2027-03-08', '2027-01-04'])
+  const [shown] = (await readPageJson(governor, second)).sections[0].model.replies
+  t.like(shown, {letter: 'มห 0017.6/9', sentOn: '2027-01-08', late: 'ช้ากว่ากำหนด 4 วัน'})
+  t.is((await governor.client.get(shown.files[0].href)).status, 200)
+  await postAccepted(t, auditor, form, {letter: 'มห 0017.6/20', sentOn: '15/1/2570', version: '2'})
+  await postAccepted(t, auditor, `${second}/source-reply/withdrawal`, {reason: 'ไม่ได้ตอบข้อนี้', version: '2'})
+  t.deepEqual(await due(), [null, '2027-01-04', '2027-01-04'])
+  const row = (await readPageJson(auditor, '/audit/findings')).items.find(({href}: {href: string}) => href === first)
+  t.is(row.reply.label, 'ตอบแล้วเมื่อ 15 ม.ค. 2570')
+  t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
+})
+
+test('a reply to the external body is still due after the finding is closed', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency, {damage: ''}))
+  await submitWithTextFile(
+    auditor,
+    `${finding}/verification`,
+    {outcome: 'verified', onDay: '15/1/2570', words: 'ก', version: '1'},
+    'ก.txt',
+  )
+  await postAccepted(t, auditor, `${finding}/closure`, {words: 'แก้ไขแล้ว', version: '2'})
+  t.like((await readPageJson(auditor, '/audit/findings?what=reply')).items, [{href: finding}])
+  await postAccepted(t, auditor, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '3'})
+  t.deepEqual((await readPageJson(auditor, '/audit/findings?what=reply')).items, [])
+})
+
+test('an external finding must refer to an auditable area of its own agency, and must have consistent dates', async (t) => {
+  const {auditor, agency, id, rowOf} = await auditedAgency(t)
+  const subject = idFromPath(
+    await postAccepted(t, auditor, '/audit/universe', {year: '2570', agencyId: agency, kind: 'vehicles', name: 'ถนน'}),
+  )
+  const problems = async (more: Record<string, string>) =>
+    extractFormErrors((await auditor.client.post(others, externalFindingInput(agency, more))).text)
+  t.regex(await problems({auditableId: subject, agencyId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')}), /เป็นของหน่วยงานอื่น/)
+  t.is((await problems({auditableId: agency, receivedOn: '16/1/2570'})).split('; ').length, 2)
+  t.is((await problems({receivedOn: '1/11/2569', replyDueOn: '1/11/2569', title: ''})).split('; ').length, 3)
+  t.regex((await auditor.client.get(`${others}/new`)).text, new RegExp(`<option value="${subject}"`))
+  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency, {auditableId: subject}))
+  t.like(await rowOf(finding), {auditableId: subject, receivedOn: '2026-11-05'})
+})
+
+test('a printed external finding shows its letter and replies, and the follow-up report names its source', async (t) => {
+  const {auditor, governor, agency} = await auditedAgency(t)
+  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
+  await postAccepted(t, auditor, `${finding}/source-reply`, reply)
+  const sheet = await fetchPageText(governor, `${finding}/print`)
+  t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
+  t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ|ข้อตรวจพบที่ 0/)
+  t.regex(
+    await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
+  )
+})
+
+test('importing the findings export recognises both external and internal findings as already existing', async (t) => {
+  const {auditor, agency, issued} = await auditedAgency(t)
+  await postAccepted(t, auditor, others, externalFindingInput(agency))
+  await issued()
+  const {client} = auditor
+  const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
+  const sent = await client.upload(
+    '/audit/findings/import',
+    {confirmed: ''},
+    {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()},
+  )
+  t.like(await followToImportPreview(client, sent), {taken: 0, questions: {length: 0}, rows: {known: [2, 3]}})
+})
+
+test('the import of findings accepts the heading that earlier exports gave to the severity', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const {client} = auditor
+  const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
+  const book = readWorkbook(await file.bytes(), {cellNF: true})
+  const cells = Object.values(book.Sheets).flatMap((sheet) => Object.values(sheet))
+  const headings = cells.filter((cell) => cell?.v === 'ระดับความสำคัญ')
+  t.is(headings.length, 1)
+  for (const cell of headings) cell.v = 'ความรุนแรง'
+  const bytes = write(book, {type: 'buffer', bookType: 'xlsx'})
+  const sent = await client.upload('/audit/findings/import', {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes})
+  t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}})
+})

@@ -1,0 +1,81 @@
+import test from 'ava'
+import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
+import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {externalFindingInput, submitTortStep} from '../../../../support/external-findings.ts'
+
+test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
+  const {auditor, governor, agency} = await auditedAgency(t)
+  const finding = await postAccepted(
+    t,
+    auditor,
+    '/audit/findings/others',
+    externalFindingInput(agency, {toReturn: '100,000'}),
+  )
+  const take = (kind: string, form: Record<string, string>) => submitTortStep(t, auditor, finding, kind, form)
+  const onBoard = async () => (await readPageJson(governor, '/audit/findings')).items[0]
+  await postAccepted(t, auditor, `${finding}/follow-ups`, {
+    onDay: '5/1/2570',
+    words: 'ก',
+    returned: '20,000',
+    version: '1',
+  })
+  await take('reported', {onDay: '6/11/2569', amount: '100,000'})
+  await take('payment', {onDay: '7/11/2569', amount: '30,000'})
+  const money =
+    'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท) · ค้างส่งคืน 50,000 บาท'
+  t.like(await onBoard(), {money, tort: {money: null}}, 'nobody has judged what is owed')
+  t.regex(await fetchPageText(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเหนือจากการชดใช้ในเรื่องนี้\s*20,000 บาท/)
+  await take('committee', {onDay: '10/11/2569'})
+  await take('inquiry', {onDay: '1/12/2569'})
+  await take('ruling', {onDay: '4/12/2569', outcome: 'liable', amount: '80,000', persons: 'ก'})
+  t.like(await onBoard(), {money, tort: {money: 'ค้างชดใช้ 50,000 จาก 80,000 บาท'}})
+  t.regex(
+    await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    /เรียกคืนได้แล้ว\s*50,000 บาท\s*ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด\s*30,000 บาท/,
+  )
+})
+
+test('the annual report counts tort payments as money returned', async (t) => {
+  const {auditor, issued} = await setUpFindingResponses(t)
+  const finding = `/audit/findings/${await issued({damage: '5,000'})}`
+  await submitTortStep(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
+  await submitTortStep(t, auditor, finding, 'payment', {onDay: '15/1/2570', amount: '2,000'})
+  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  t.is((await readPageJson(auditor, report)).figures.returned, 200_000)
+})
+
+for (const [how, payload] of [
+  ['withdraws', /มีการถอนข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้แล้ว/],
+  ['amends', /ข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้ได้รับการแก้ไข และไม่ได้ระบุความเสียหาย/],
+] as const)
+  test(`a tort case warns that it has lost its basis when the audit unit ${how} the finding`, async (t) => {
+    const office = await setUpFindingResponses(t)
+    const {auditor, chief, governor} = office
+    const id = await office.issued({damage: '5,000'})
+    const finding = `/audit/findings/${id}`
+    await submitTortStep(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
+    t.notRegex(await fetchPageText(governor, `${finding}/tort`), payload)
+    await office.issues(await office[how](id))
+    for (const page of [`${finding}/tort`, '/audit/torts', finding])
+      t.regex(await fetchPageText(governor, page), payload, page)
+    if (how === 'amends') t.truthy((await readPageJson(governor, '/audit/findings')).items[0].tort)
+    await submitTortStep(t, chief, finding, 'closed', {onDay: '15/1/2570', words: 'ไม่มีความเสียหาย'})
+    t.like(await readPageJson(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})
+  })
+
+test('an auditor who becomes impaired can no longer work on their case, and the chief auditor is prompted to reassign it', async (t) => {
+  const {auditor, chief, agency} = await auditedAgency(t)
+  const finding = await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
+  const tort = `${finding}/tort`
+  await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน'})
+  const [{correct}] = (await readPageJson(auditor, tort)).steps
+  const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId: agency}
+  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
+  const committee = {onDay: '10/11/2569', letter: 'มห 1/2', version: '2'}
+  t.is((await auditor.client.post(`${tort}/steps/new/committee`, committee)).status, 403)
+  t.is((await auditor.client.get(correct)).status, 403)
+  t.notRegex(await fetchPageText(auditor, tort), /สงสัยผู้ควบคุมงาน/)
+  t.regex(await fetchPageText(chief, tort), /ผู้ติดตามเรื่องนี้มีเหตุบั่นทอนความเป็นอิสระ.*สงสัยผู้ควบคุมงาน/)
+  await submitTortStep(t, chief, finding, 'committee', committee)
+})

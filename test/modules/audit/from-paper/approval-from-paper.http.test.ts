@@ -1,0 +1,177 @@
+import test from 'ava'
+import {decisionPath} from '#services/approvals'
+import {verifyTrail} from '#services/seals'
+import {
+  approvedOnPaper,
+  auditUnitWithDraftPlan,
+  readPaperActs,
+  scan,
+  submitWithScan,
+} from '../../../support/audit/audit-paper.ts'
+import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
+import {submitWithReason} from '../../../support/retype.ts'
+
+const paper = {...approvedOnPaper, riskAssessedOn: '20/8/2569'}
+const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}
+const reason = 'พิมพ์ผิด'
+
+type Office = Awaited<ReturnType<typeof auditUnitWithDraftPlan>>
+const planRow = ({deps}: Office) => deps.db.selectFrom('annualAuditPlan').selectAll().executeTakeFirstOrThrow()
+const risks = ({deps}: Office) => deps.db.selectFrom('riskAssessment').selectAll().executeTakeFirstOrThrow()
+
+test('a plan recorded from paper keeps its actual approval date in September and its risk assessment date in August', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, auditor, record, refused, deps} = office
+  t.is((await submitWithScan(auditor.client, `${plan}/from-paper`, paper)).status, 403)
+  await record(`${plan}/from-paper`, {...paper, ...published})
+  t.like(await planRow(office), {approvedOn: '2026-09-25', approvedBy: 'governor', publishedOn: '2026-09-28'})
+  t.like(await risks(office), {completedOn: '2026-08-20'})
+  t.is((await readPaperActs(chief.client, plan)).length, 2)
+  t.is((await readPageJson(chief, '/recorded-later')).items.length, 3, 'assessment, approval and publication')
+  await refused(`${plan}/from-paper`, paper)
+  t.like((await verifyTrail(deps)) as object, {problems: []})
+})
+
+test('entering the risk scores later keeps the paper assessment’s date, and the scores are then locked', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, agency, record} = office
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await record(`${plan}/from-paper`, paper)
+  await postAccepted(t, chief, '/audit/risk/reopening/2570')
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  t.like(await risks(office), {completedOn: '2026-08-20'})
+  t.is((await chief.client.post('/audit/risk/reopening/2570', {})).status, 409)
+})
+
+test('a paper approval without a scan or with impossible dates is rejected', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, agency, refused} = office
+  const path = `${plan}/from-paper`
+  t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องเป็นวันเดียวกับหรือหลังวันที่อนุมัติ/s)
+  t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันที่ที่ระบุ/)
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  t.regex(await refused(path, approvedOnPaper), /โปรดระบุวันที่ประเมินจริง/)
+  const empty = await postAccepted(t, chief, '/audit/plans', {year: '2569'})
+  t.regex(await refused(`${empty}/from-paper`, paper), /นำเข้ารายการตรวจสอบของแผนก่อน/)
+  t.is((await planRow(office)).approvedOn, null)
+})
+
+test('a plan’s mistyped dates can be corrected, and its printed memorandum never shows the date of data entry', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, record, refused, mark} = office
+  await record(`${plan}/from-paper`, {...paper, ...published})
+  await record((await mark(plan, 'ประเมินความเสี่ยง')).correct, {doneOn: '2/8/2569', reason}, [])
+  const {correct} = await mark(plan, 'อนุมัติ')
+  t.regex(await refused(correct, {...approvedOnPaper, doneOn: '29/9/2569', reason}, []), /ขั้นตอนถัดมา/)
+  await office.deps.db.updateTable('planItem').set({what: 'ไม่เคยลงนาม'}).execute()
+  await record(correct, {...approvedOnPaper, doneOn: '15/9/2569', reason}, [])
+  t.like(await planRow(office), {approvedOn: '2026-09-15'})
+  t.like(await risks(office), {completedOn: '2026-08-02'})
+  const {model} = await office.deps.db
+    .selectFrom('issuedPaper')
+    .select('model')
+    .orderBy('edition', 'desc')
+    .executeTakeFirstOrThrow()
+  t.regex(model, /(15|๑๕) กันยายน|2026-09-15/)
+  t.notRegex(model, /มกราคม|2027-01-25|ไม่เคยลงนาม/)
+  t.is((await chief.client.get(`${plan}/print`)).status, 200)
+})
+
+test('withdrawing a plan’s approval returns it to draft and keeps its engagements; withdrawing a later version restores the previous one', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, deps, record, refused, mark} = office
+  await record(`${plan}/from-paper`, {...paper, ...published})
+  const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
+  await postAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
+  const {withdraw} = await mark(plan, 'อนุมัติ')
+  t.regex(await refused(withdraw, {reason, confirmed: 'none'}, []), /จำนวนงานตรวจสอบที่อยู่ในแผน/)
+  await record(withdraw, {reason}, [])
+  t.like(await planRow(office), {approvedOn: null, publishedOn: null})
+  t.like(await risks(office), {completedOn: null, frozenAt: null})
+  t.deepEqual(await readPaperActs(chief.client, plan), [])
+  t.regex(await refused(`${plan}/removal`, {reason}, []), /จึงลบไม่ได้/)
+
+  await office.recordOwn(`${plan}/from-paper`, paper)
+  const first = await mark(plan, 'อนุมัติ')
+  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  t.regex(await refused(first.withdraw, {reason}, []), /มีฉบับถัดไปแล้ว/)
+  t.regex(await refused(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/9/2569'}), /ฉบับก่อนหน้า/)
+  await office.recordOwn(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/12/2569'})
+  const second = (await readPaperActs(chief.client, plan)).find(({doneOn}) => doneOn === '2026-12-01')
+  await record(second?.withdraw ?? '', {reason}, [])
+  const editions = await deps.db.selectFrom('planEdition').select('state').orderBy('number').execute()
+  t.deepEqual(editions, [{state: 'approved'}, {state: 'draft'}])
+  t.like(await planRow(office), {approvedOn: '2026-09-25'})
+})
+
+test('a charter is recorded from paper, corrected, and withdrawn unless it has been reviewed', async (t) => {
+  const {chief, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
+  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  const row = () => deps.db.selectFrom('auditCharter').selectAll().executeTakeFirstOrThrow()
+  await record(`${charter}/from-paper`, {...approvedOnPaper, ...published})
+  await record((await mark(charter, 'อนุมัติ')).correct, {...approvedOnPaper, doneOn: '5/9/2569', reason}, [])
+  t.like(await row(), {state: 'approved', approvedOn: '2026-09-05', publishedOn: '2026-09-28'})
+  await record((await mark(charter, 'อนุมัติ')).withdraw, {reason}, [])
+  t.like(await row(), {state: 'draft', approvedOn: null, publishedOn: null})
+  await recordOwn(`${charter}/from-paper`, approvedOnPaper)
+  await record(`${charter}/review`, {reviewedOn: '5/1/2570', result: 'fit'}, [])
+  t.regex(await refused((await mark(charter, 'อนุมัติ')).withdraw, {reason}, []), /ฉบับแก้ไขแทน/)
+})
+
+test('a long-term plan is recorded from paper, corrected, and withdrawn unless an annual plan cites it', async (t) => {
+  const {chief, agency, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
+  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+    fromYear: '2569',
+    toYear: '2573',
+    strategy: 'ตามความเสี่ยง',
+  })
+  await refused(`${plan}/from-paper`, approvedOnPaper)
+  await postAccepted(t, chief, `${plan}/items`, {
+    what: 'การเงิน',
+    agencyId: agency,
+    kind: 'financial',
+    years: '2570',
+    version: '0',
+  })
+  const row = () => deps.db.selectFrom('longTermAuditPlan').selectAll().executeTakeFirstOrThrow()
+  await record(`${plan}/from-paper`, approvedOnPaper)
+  await record((await mark(plan, 'อนุมัติ')).correct, {...approvedOnPaper, doneOn: '5/9/2569', reason}, [])
+  t.like(await row(), {state: 'approved', approvedOn: '2026-09-05'})
+  await record((await mark(plan, 'อนุมัติ')).withdraw, {reason}, [])
+  t.like(await row(), {state: 'draft'})
+  await recordOwn(`${plan}/from-paper`, approvedOnPaper)
+  await postAccepted(t, chief, '/audit/plans', {year: '2571'})
+  t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงแผนฉบับนี้/)
+})
+
+test('a wrongly recorded signature on a submitted plan can be withdrawn until the plan is published', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, governor, deps, record, refused} = office
+  await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  const path = decisionPath(id)
+  const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
+  const sign = (by: typeof record | typeof office.recordOwn) => by(`${path}/paper`, signed, [{...scan, field: 'scan'}])
+  const {id: stepId} = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
+  await sign(record)
+  await record(`${path}/mistake`, {stepId, reason}, [])
+  t.is((await planRow(office)).approvedOn, null)
+  await sign(office.recordOwn)
+  await record(`${plan}/publication`, {...published, publishedOn: '25/1/2570'}, [])
+  t.regex(await refused(`${path}/mistake`, {stepId, reason}, []), /ฉบับแก้ไขแทน/)
+})
+
+test('a paper signature that confirms an earlier approval must be verified by a second person', async (t) => {
+  const office = await auditUnitWithDraftPlan(t)
+  const {plan, chief, governor, recordOwn} = office
+  const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}
+  t.is(await submitWithReason(chief.client, `${plan}/foundation`, earlier), 303)
+  const request = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
+  await recordOwn(`${request}/paper`, signed, [{...scan, field: 'scan'}])
+  t.like(await planRow(office), {approvedOn: '2026-09-25'})
+})

@@ -1,0 +1,145 @@
+import test from 'ava'
+import type {FormModel} from '#web'
+import {submitWithScan} from '../../../../support/audit/audit-paper.ts'
+import {
+  approveInput,
+  planItemInput,
+  postAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+} from '../../../../support/audit/audit-plans.ts'
+import {auditableInput} from '../../../../support/audit/auditables.ts'
+import {acceptScheduleInput} from '../../../../support/audit/schedule.ts'
+import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/personnel/leaving.ts'
+import {prefilledValues} from '../../../../support/personnel/official-form.ts'
+import {submitWithReason} from '../../../../support/retype.ts'
+import {fourAccountOffice} from '../../../../support/services/four-accounts.ts'
+import {planItem, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
+
+const proposal = {route: 'governor', note: ''}
+const kin = {relation: 'spouse', name: 'นางคู่ สมรส'}
+
+test('a plan item cannot be handed over to an auditor with an impairment, and a plan that assigns that auditor shows a warning', async (t) => {
+  const office = await setUpAuditPlanning(t)
+  const {deps, chief, auditor, plan, agency} = office
+  const pass = async (from = chief, to = auditor) =>
+    (await loadModuleResponsibilities(deps, 'audit', from)).passAll(chief, to)
+  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await pass()
+  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  t.regex((await chief.client.get(plan)).text, /มีเหตุบั่นทอน/)
+  t.is(
+    (await chief.client.post(`${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ', confirmed: 'none'}))).status,
+    409,
+  )
+  t.regex((await chief.client.get(`${plan}/proposal`)).text, /มีเหตุบั่นทอน/)
+  await pass(auditor, chief)
+  await t.throwsAsync(pass())
+  await postAccepted(t, chief, `${plan}/proposal`, proposal)
+})
+
+test('carried-over and suggested plan items are not assigned to an auditor with an impairment', async (t) => {
+  const office = await setUpAuditPlanning(t)
+  const {deps, chief, auditor, governor, plan, agency} = office
+  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAccepted(
+    t,
+    governor,
+    `${await postAccepted(t, chief, `${plan}/proposal`, proposal)}/signature`,
+    approveInput,
+  )
+  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  deps.clock.today = () => '2028-08-15'
+  const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
+  t.is(await submitWithReason(chief.client, '/audit/plans/carry-over?year=2572', {[`months-${lineageId}`]: '11'}), 303)
+  const draft = '/audit/plans/draft?year=2572'
+  t.is(
+    await submitWithReason(chief.client, draft, {
+      items: (await readPageJson(chief, draft)).form.fields.items.options[0].value,
+    }),
+    303,
+  )
+  const auditors = JSON.stringify([chief.caller.actor.officialId])
+  t.like((await deps.db.selectFrom('planItem').selectAll().orderBy('id').execute()).slice(1), [{auditors}, {auditors}])
+})
+
+for (const forms of [
+  ['carry-over', 'draft'],
+  ['draft', 'carry-over'],
+])
+  test(`a new plan allows for an auditor's known departure, so that all of its days can be scheduled: ${forms}`, async (t) => {
+    const office = await setUpAuditPlanning(t)
+    const {deps, chief, auditor, governor, plan} = office
+    const approve = async (path: string) =>
+      postAccepted(t, governor, `${await postAccepted(t, chief, `${path}/proposal`, proposal)}/signature`, approveInput)
+    for (const what of ['ตรวจถนน', 'ตรวจพัสดุ', 'ตรวจเงินยืม'])
+      await postAccepted(t, chief, `${plan}/items`, planItemInput(office, {what}))
+    await approve(plan)
+    deps.clock.today = () => '2028-08-15'
+    await setRetirementDate(deps, auditor, '2028-11-01')
+    for (const form of forms) {
+      const path = `/audit/plans/${form}?year=2572`
+      const shown = (await readPageJson(chief, path)).form
+      const ticks = shown.list.flatMap(({name, kind, options}: FormModel['list'][number]) =>
+        kind === 'checkboxes' ? [[name, options.filter(({selected}) => selected).map(({value}) => value)]] : [],
+      )
+      await postAccepted(t, chief, path, {
+        ...prefilledValues(shown),
+        ...Object.fromEntries(ticks),
+        reason: 'ผู้ตรวจสอบไม่พอ',
+      })
+    }
+    const {id} = await deps.db
+      .selectFrom('annualAuditPlan')
+      .select('id')
+      .where('fiscalYear', '=', 2572)
+      .executeTakeFirstOrThrow()
+    t.is(
+      (await readPageJson(chief, `/audit/plans/${id}`)).capacity.value,
+      5 * 30,
+      'three carried audits and two high risks',
+    )
+    await approve(`/audit/plans/${id}`)
+    const schedule = '/audit/schedule/proposal?year=2572'
+    await postAccepted(t, chief, schedule, acceptScheduleInput(await readPageJson(chief, schedule)))
+    t.deepEqual((await readPageJson(chief, '/audit/schedule?year=2572')).unplaced, [])
+  })
+
+for (const way of ['proposal', 'from-paper', 'typed'])
+  test(`a draft plan's capacity excludes an auditor who leaves before its year, or warns if the count was entered by hand: ${way}`, async (t) => {
+    const office = await setUpAuditPlanning(t)
+    const {deps, chief, auditor, governor, plan} = office
+    await postAccepted(
+      t,
+      chief,
+      `${plan}/items`,
+      planItemInput(office, {auditors: String(chief.caller.actor.officialId)}),
+    )
+    const {max} = (await readPageJson(chief, plan)).capacity
+    t.is(await submitWithReason(chief.client, `${plan}/foundation`, {reserveDays: '5'}), 303)
+    await setRetirementDate(deps, auditor, '2027-10-01')
+    t.is((await readPageJson(chief, plan)).capacity.max, max / 2)
+    const paper = {confirmed: 'none', doneOn: deps.clock.today(), signer: governor.caller.actor.name}
+    if (way === 'proposal') await postAccepted(t, chief, `${plan}/proposal`, proposal)
+    if (way === 'from-paper') await submitAcceptedWithScan(t, chief, `${plan}/from-paper`, paper)
+    if (way === 'typed') {
+      t.is(await submitWithReason(chief.client, `${plan}/foundation`, {auditors: '2'}), 303)
+      for (const path of [plan, `${plan}/proposal`]) t.regex((await chief.client.get(path)).text, /ปีนั้นมีผู้ตรวจสอบ 1 คน/)
+      t.regex((await submitWithScan(chief.client, `${plan}/from-paper`, paper)).text, /ปีนั้นมีผู้ตรวจสอบ 1 คน/)
+    }
+    t.regex((await chief.client.getJson(`${plan}/print`)).text, way === 'typed' ? /"2 คน/ : /"1 คน/)
+  })
+
+test('a risk assessment recorded from paper stays open on the new-year checklist while it has no scores', async (t) => {
+  const office = await fourAccountOffice(t)
+  const {auditor, governor, treasury} = office
+  await postAccepted(t, auditor, '/audit/universe', auditableInput(treasury, {year: '2570'}))
+  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  await postAccepted(t, auditor, `${plan}/items`, planItem(office))
+  await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {
+    doneOn: '20/9/2569',
+    riskAssessedOn: '20/8/2569',
+    signer: governor.name,
+  })
+  t.like((await readPageJson(auditor, '/new-year')).groups[0].rows[2], {name: 'risk', state: 'open'})
+})

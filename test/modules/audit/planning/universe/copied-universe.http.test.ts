@@ -1,0 +1,12 @@
+import test from 'ava'
+import {verifyTrail} from '#services/seals'
+import {postAccepted, setUpAuditPlanning} from '../../../../support/audit/audit-plans.ts'
+
+test('trail verification reports no missing events for a copied audit universe that has no scores yet', async (t) => {
+  const {deps, chief} = await setUpAuditPlanning(t, {today: '2028-08-15'})
+  const problems = async () => (await verifyTrail(deps, {modules: deps.modules})).problems
+  // The fixture's people and units have no events, so their problems are taken as the baseline.
+  const before = await problems()
+  await postAccepted(t, chief, '/audit/universe/copies/2572')
+  t.deepEqual(await problems(), before)
+})

@@ -1,0 +1,144 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {todayPage} from '#app/today.page.ts'
+import {anonymousActor, translator} from '#core'
+import {newId} from '#lib'
+import {addDays} from '#thai'
+import type {Staff} from '../../../support/audit/audit-office.ts'
+import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {insertTestWorkingPaper, writeFixture} from '../../../support/audit/findings.ts'
+import {auditedAgency, findingResponseInput} from '../../../support/audit/follow-up.ts'
+import {onceOf} from '../../../support/database.ts'
+import {externalFindingInput, readFormVersion, submitTortStep} from '../../../support/external-findings.ts'
+import {quick} from '../../../support/marks.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+
+type Group = {id: string; items: {label: string; note: string | null}[]}
+
+/** Lists the user's home page tasks that match `what`, each as its date group, label and record name. */
+const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
+  (await readPageJson(who, '/')).days.flatMap(({id, items}: Group) =>
+    items.map(({label, note}) => `${id} ${label}: ${note?.split(' · ')[0]}`).filter((line) => what.test(line)),
+  )
+
+test('an auditor’s procedures are listed as tasks by due date, today’s first, until their working papers are signed', async (t) => {
+  const {deps, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
+  const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
+    const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
+    const {officialId} = auditor.caller.actor
+    await writeFixture(deps, (db) =>
+      db
+        .insertInto('auditProcedure')
+        .values({...row, officialId, ...more})
+        .execute(),
+    )
+    return row.id
+  }
+  await procedure('ไม่มีวัน', null)
+  await procedure('เดือนหน้า', '2027-02-15')
+  await procedure('วันจันทร์', '2027-01-18')
+  await procedure('ปีก่อน', '2025-01-15')
+  await procedure('วันนี้', '2027-01-15')
+  await procedure('งดแล้ว', '2027-01-15', {notDoneReason: 'ไม่มีรายการ'})
+  await procedure('ของหัวหน้า', '2027-01-15', {officialId: chief.caller.actor.officialId})
+  await insertTestWorkingPaper(deps, await engagement(), 'A-1', {procedureId: await procedure('ร่างอยู่', '2027-01-14')})
+  await insertTestWorkingPaper(deps, await engagement(), 'A-2', {
+    procedureId: await procedure('ลงชื่อแล้ว', '2027-01-14'),
+    state: 'prepared',
+  })
+  t.deepEqual(
+    (await listed(auditor, /วิธีการ/)).map((line) => line.replace('ปฏิบัติงานตามวิธีการตรวจสอบ: ', '')),
+    ['today วันนี้', 'overdue ปีก่อน', 'overdue ร่างอยู่', 'on-2027-01-18 วันจันทร์', 'later เดือนหน้า', 'undated ไม่มีวัน'],
+  )
+  t.regex((await auditor.client.get('/')).text, /id="overdue".*ปีก่อน.*ร่างอยู่.*วันนี้ · /s)
+  t.is((await auditor.client.get('/?lang=en')).status, 200)
+  t.deepEqual((await readPageJson(governor, '/')).days, [])
+})
+
+test('an engagement is a task for its lead until it is closed or cancelled', async (t) => {
+  const {auditor, chief, bring} = await auditedAgency(t)
+  const led = (who: Staff) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
+  t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
+  await bring({state: 'response', responseDueOn: '2027-01-20'})
+  t.regex((await led(chief)).join(), /^on-2027-01-20/)
+  await bring({state: 'cancelled'})
+  t.deepEqual(await led(chief), [])
+})
+
+test('a review note is a task for the preparer, and once answered it is a task for the reviewer', async (t) => {
+  const {deps, auditor, chief, address: path, engagement} = await auditedAgency(t)
+  const {accountId} = auditor.caller.actor
+  const paper = await insertTestWorkingPaper(deps, await engagement(), 'A-1', {
+    preparerId: accountId,
+    hands: JSON.stringify([accountId]),
+  })
+  const notes = `${path}/papers/${paper}/notes`
+  const both = async () => [(await listed(auditor, /A-1/)).length, (await listed(chief, /A-1/)).length]
+  await postAccepted(t, chief, notes, {note: 'ยอดไม่ตรง'})
+  t.deepEqual(await both(), [1, 0])
+  const {id} = await deps.db.selectFrom('reviewNote').select('id').executeTakeFirstOrThrow()
+  await postAccepted(t, auditor, `${notes}/${id}/answer`, {answer: 'แก้แล้ว', version: '1'})
+  t.deepEqual(await both(), [0, 1])
+  await postAccepted(t, chief, `${notes}/${id}/clearing`, {version: '2'})
+  t.deepEqual(await both(), [0, 0])
+})
+
+test('an auditee’s objection is a task for the team from the unit head’s confirmation until the auditors reply', async (t) => {
+  const {deps, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
+  const outside = await staff('auditor', 'นอกคณะ', {
+    officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
+  })
+  const id = await issued()
+  const came = (who: Staff) => listed(who, /ไม่มีใบสำคัญ/)
+  await postAccepted(
+    t,
+    contact,
+    `/audits/findings/${id}/response`,
+    findingResponseInput({stance: 'disagree', reasons: 'มีใบสำคัญครบ'}),
+  )
+  t.deepEqual(await came(auditor), [])
+  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  t.regex((await came(auditor)).join(), /^today ตอบข้อโต้แย้ง/)
+  t.deepEqual(await came(outside), [])
+  const reply = `/audit/findings/${id}/reply`
+  const input = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
+  await postAccepted(t, auditor, reply, {
+    reply: 'ยืนยันตามเดิม',
+    answer: input.id,
+    version: await readFormVersion(auditor, reply),
+  })
+  t.deepEqual(await came(auditor), [])
+})
+
+test('a due reply is a task for all auditors; a tort case is a task for the auditor in charge, and also for the chief auditor when overdue', async (t) => {
+  const {auditor, chief, agency} = await auditedAgency(t)
+  const finding = await postAccepted(
+    t,
+    auditor,
+    '/audit/findings/others',
+    externalFindingInput(agency, {title: 'ถนน', replyDueOn: '15/1/2570'}),
+  )
+  const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ติดตามความรับผิดทางละเมิด: ถนน']
+  for (const who of [auditor, chief]) t.deepEqual(await listed(who, /ถนน/), untaken)
+  await postAccepted(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
+  await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
+  t.deepEqual(await listed(chief, /ถนน/), untaken.slice(1))
+  await submitTortStep(t, auditor, finding, 'committee', {onDay: '14/1/2570'})
+  t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
+})
+
+quick(onceOf(test))('every task appears on Today exactly once, whatever its due date', (t) => {
+  const today = '2027-01-15'
+  const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
+  fc.assert(
+    fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
+      const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
+      const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
+      const found = {tasks, entries: [], openSteps: [], counted: null}
+      const {queue, later} = todayPage(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
+      const shown = [...queue.flatMap((row) => (row.items.length > 0 ? row.items : [row])), ...(later?.rows ?? [])]
+      t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
+    }),
+    {seed: 51, numRuns: 100},
+  )
+})

@@ -1,0 +1,58 @@
+import test from 'ava'
+import {runJobs, scheduleJob} from '#services/jobs'
+import {committeeWithMembers} from '../../../support/committee/meetings.ts'
+import {person} from '../../../support/people.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
+
+const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
+
+test('the import matches members by their names in the order, and namesakes only by position number', async (t) => {
+  const {deps, unitId, secretary, nobody, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
+  const chair = await insertTestOfficial(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
+  const married = await insertTestOfficial(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
+  await deps.db.updateTable('official').set({formerNames: 'มาลี รักไทย'}).where('id', '=', married).execute()
+  await scheduleJob(deps.db, {kind: 'personnel.renew-keys'})
+  await runJobs(deps)
+  await insertTestOfficial(deps, unitId)
+  const namesake = await insertTestOfficial(deps, unitId, {positionNumber: '9077'})
+  const {cookie} = await person(deps, {officialId: chair})
+  const path = `/committees/${committeeId}`
+  const send = (...rows: string[]) => uploadAndPreview(secretary, `${path}/members/import`, [headings, ...rows])
+  const preview = await send(
+    'น.ส.วราภรณ์ ปากดี,ประธานกรรมการ',
+    'นางสาวมาลี รักไทย,กรรมการและเลขานุการ',
+    'สมชาย ใจดี,กรรมการ',
+    'สมชาย ใจดี (๙๐๗๗),อนุกรรมการ',
+  )
+  t.deepEqual(preview.rows, {unmatched: [4]})
+  await preview.confirm()
+  t.deepEqual(
+    await deps.db.selectFrom('committeeMember').select(['officialId', 'capacity']).orderBy('capacity').execute(),
+    [
+      {officialId: chair, capacity: 'chair'},
+      {officialId: namesake, capacity: 'member'},
+      {officialId: married, capacity: 'member-secretary'},
+    ],
+  )
+  t.is((await nobody.as(cookie).get(path)).status, 200)
+  t.deepEqual((await send('วราภรณ์ ปากดี,ประธาน', 'มาลี ใจดี,กรรมการ')).rows, {known: [2], skipped: [3]})
+})
+
+test('the import preview says that a secretary who is not a member has no vote', async (t) => {
+  const {secretary, committeeId} = await committeeWithMembers(t, {members: 0})
+  const {html} = await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, [
+    headings,
+    'หัวหน้าสำนักงานจังหวัด,อนุกรรมการและเลขานุการ',
+  ])
+  t.regex(html, /ไม่มีสิทธิออกเสียง/)
+})
+
+test('a vice-chair is seated as a member where there is no such seat, and the preview says so', async (t) => {
+  const {secretary, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
+  const lines = [headings, 'หัวหน้าสำนักงานจังหวัด,รองประธานกรรมการ']
+  t.like(await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, lines), {
+    taken: 1,
+    rows: {noted: [2]},
+  })
+})

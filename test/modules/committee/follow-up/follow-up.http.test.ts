@@ -1,0 +1,101 @@
+import test from 'ava'
+import {resolutionTaskInput, resolvedMeeting, toTaskCorrectionPath} from '../../../support/committee/assignments.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+
+const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
+
+test('an open task appears in part 3 of the next agenda, where answers update the item without losing the secretary’s text', async (t) => {
+  const {secretary, head, members, give, plan, followUps} = await resolvedMeeting(t)
+  const path = await give()
+  const next = await plan()
+  t.deepEqual(await followUps(await plan('15/3/2570')), [])
+  const [item] = await followUps(next)
+  if (!item) return t.fail()
+  t.is(item.title, 'ติดตามมติ เรื่อง กำหนดแนวทางการบริหารทรัพยากรบุคคล')
+  t.regex(item.background ?? '', /แผนจำหน่ายพัสดุ\n.*สำรวจครุภัณฑ์ที่ชำรุด .*29 มกราคม.*ก่อนวันประชุม\)\nผล: ยังไม่ได้รับรายงาน/)
+  const background = `ก่อนหน้า\r\n${item.background}\r\nต่อท้าย`
+  await postAcceptedForm(t, secretary, `${item.path}/edit`, {
+    part: '3',
+    title: item.title,
+    background,
+    secrecy: 'open',
+    version: '1',
+  })
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
+  await postAcceptedForm(t, head, `${path}/answer`, {state: 'done', outcome: 'สำรวจครบ $& แล้ว', version: '1'})
+  const seen = (await members[0]?.client.getJson(item.path))?.json()
+  t.regex(seen.background, /^ก่อนหน้า\s+เรื่องเดิม.*ผล: แล้วเสร็จ.*สำรวจครบ \$& แล้ว\n.*แล้วเสร็จ 1 จาก 1 งาน\s+ต่อท้าย$/s)
+  t.deepEqual(await followUps(await plan('1/2/2570')), [], 'what is done comes on no further agenda')
+})
+
+test('a follow-up item is added and withdrawn with its tasks, but stays off an agenda from which the secretary withdrew it', async (t) => {
+  const {secretary, give, plan, followUps} = await resolvedMeeting(t)
+  const next = await plan()
+  const states = async () => (await followUps(next)).map(({state}) => state)
+  await postAcceptedForm(t, secretary, toTaskCorrectionPath(await give()), {
+    ...resolutionTaskInput,
+    remove: 'yes',
+    reason: 'บันทึกผิด',
+    version: '1',
+  })
+  t.deepEqual(await states(), ['withdrawn'])
+  await give()
+  await give({what: 'รายงานผล'})
+  t.deepEqual(await states(), ['withdrawn', 'waiting'])
+  const [, item] = await followUps(next)
+  await postAcceptedForm(t, secretary, `${item?.path}/withdrawal`, {
+    reason: 'ยังไม่ถึงกำหนด',
+    version: String(item?.version),
+  })
+  await give({what: 'ประเมินราคา'})
+  t.deepEqual(await states(), ['withdrawn', 'withdrawn'])
+})
+
+test('a follow-up that a meeting does not reach is on the next agenda once', async (t) => {
+  const {secretary, members, give, plan, followUps} = await resolvedMeeting(t)
+  await give()
+  const today = await plan('15/1/2570')
+  await postAcceptedForm(t, secretary, `${today}/notice`, notice)
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${today}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${today}/opening`)
+  const next = await plan()
+  t.deepEqual(await followUps(next), [])
+  await postAcceptedForm(t, secretary, `${today}/ending`)
+  t.deepEqual(
+    (await followUps(next)).map(({state}) => state),
+    ['waiting'],
+  )
+})
+
+test('the follow-up of a secret item stays as secret and keeps its recusals', async (t) => {
+  const office = await resolvedMeeting(t, {secrecy: 'very-secret', parties: 'นายปิติ ยินดี'})
+  const {deps, secretary, members, give, plan, followUps} = office
+  const path = await give()
+  const next = await plan()
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
+  const [item] = await followUps(next)
+  if (!item) return t.fail()
+  t.is(item.secrecy, 'very-secret')
+  const [chair, , , recused] = members
+  const recusals = await deps.db.selectFrom('recusal').select('memberId').where('itemId', '=', item.id).execute()
+  t.deepEqual(recusals, [{memberId: recused?.id ?? ''}])
+  t.is((await chair?.client.get(item.path))?.status, 200)
+  for (const each of [item.path, path]) t.is((await recused?.client.get(each))?.status, 404)
+  const edit = {part: '3', title: item.title, secrecy: 'secret', version: item.version}
+  t.deepEqual(Object.keys((await secretary.postJson(`${item.path}/edit`, edit)).json().error.fields), ['secrecy'])
+  await postAcceptedForm(t, secretary, `${item.path}/edit`, {
+    ...edit,
+    secrecy: 'very-secret',
+    version: String(item.version),
+  })
+  t.is((await recused?.client.get(item.path))?.status, 404, 'also when his name is taken off it')
+})
+
+test('a docket’s details are neither copied to a later agenda nor shown to the task’s owner', async (t) => {
+  const {deps, head, committeeId, give, plan, followUps} = await resolvedMeeting(t)
+  await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep', sourceId: committeeId}).execute()
+  t.is((await head.get(await give())).status, 404)
+  const [item] = await followUps(await plan())
+  t.is(item?.title, 'ติดตามมติการประชุม ครั้งที่ 1/2570 ระเบียบวาระที่ 4.1')
+  t.notRegex(item?.background ?? '', /พัสดุ|ครุภัณฑ์|คลัง/)
+})

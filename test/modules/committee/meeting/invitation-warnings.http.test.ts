@@ -1,0 +1,18 @@
+import test from 'ava'
+import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {printedText} from '../../../support/services/wording.ts'
+
+test('the draft of an invitation warns its signer only when the notice period has passed', async (t) => {
+  const {secretary, committeeId} = await committeeWithMembers(t, {})
+  async function invitationFor(heldOn: string) {
+    const meeting = await postAcceptedForm(t, secretary, '/meetings', {
+      committeeId,
+      heldOn,
+      startsAt: '09:30',
+      place: 'ห้องประชุม',
+    })
+    return printedText(secretary, `${meeting}/invitation`)
+  }
+  t.regex(await invitationFor('15/1/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)
+  t.notRegex(await invitationFor('15/2/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)
+})

@@ -1,0 +1,127 @@
+import {writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {runHealthChecks} from '#services/health'
+import {runJobs, scheduleJob} from '#services/jobs'
+import type {Client} from '../../../support/app.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {attachItemEnclosures, meetingWithPack} from '../../../support/committee/packs.ts'
+import {isWindows, tempFolder} from '../../../support/folder.ts'
+import {textWithBackground} from '../../../support/formats/linked-files.ts'
+import {buildOneColumnWorkbook, dateCellWithFormat, wordWithTrackedChange} from '../../../support/formats/office.ts'
+import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
+import {inLibreOffice} from '../../../support/formats/word.ts'
+
+const withShell = isWindows ? test.skip : test
+const model = async (client: Client, path: string) => (await client.getJson(path)).json()
+const table = {field: 'files', name: 'งบ.xlsx', bytes: buildOneColumnWorkbook([dateCellWithFormat('d/m/yyyy')])}
+
+/** Creates a fake LibreOffice script that outputs a PDF containing `text` and then runs the shell command `ending`. */
+async function printing(t: ExecutionContext, text: string, ending = '') {
+  const command = join(tempFolder(t), 'soffice')
+  writeFileSync(`${command}.pdf`, await buildTestPdf([text]))
+  writeFileSync(command, `#!/bin/sh\ncp "$0.pdf" Calc.pdf\n${ending}`, {mode: 0o755})
+  return command
+}
+
+/** Runs the pending conversion retries now. With `isUpgrade`, it converts every file again. */
+async function retry(deps: Deps, isUpgrade = false) {
+  const due = deps.db.updateTable('fileRendition').set({retryAt: deps.clock.now()})
+  await (isUpgrade ? due : due.where('retryAt', 'is not', null)).execute()
+  await scheduleJob(deps.db, {kind: 'committee.read-enclosures'})
+  await runJobs(deps)
+}
+
+withShell(
+  'conversion is retried while the required LibreOffice component is missing, and members are notified once it succeeds',
+  async (t) => {
+    const {deps, secretary, member, meeting, last, pack} = await meetingWithPack(t)
+    const health = async () => (await runHealthChecks(deps)).find(({name}) => name === 'libreoffice')
+    const asWriter = "echo '/Creator<FEFF005700720069007400650072> %%EOF' >> Calc.pdf"
+    deps.config.libreOffice = await printing(t, 'nonsense', asWriter)
+    t.like(await health(), {ok: false, pending: true})
+    await attachItemEnclosures(t, secretary, last, table)
+    for (let round = 0; round < 3; round += 1) await retry(deps)
+    t.like(await health(), {ok: false, pending: false})
+    t.regex((await model(member.client, last)).papers[1].notShown, /จะลองใหม่/)
+    const planned = deps.db.selectFrom('job').select('state').where('slot', '=', 'committee.read-enclosures')
+    t.deepEqual((await planned.executeTakeFirst())?.state, 'waiting')
+
+    deps.config.libreOffice = await printing(t, 'ยอดรวม')
+    t.regex((await downloadPdfPages(member.client, pack)).join(), /จัดทำครั้งที่ 2.*ยังแปลงไม่เสร็จ\sแนบอยู่ในไฟล์นี้/s)
+    await retry(deps)
+    t.regex((await downloadPdfPages(member.client, pack)).join(), /จัดทำครั้งที่ 3.*ยอดรวม/s)
+    t.regex((await model(member.client, meeting)).unseen.items.at(-1).text, /ระบบแปลงไฟล์เอกสาร/)
+    t.is((await model(member.client, '/search?q=ยอดรวม')).groups.length, 1)
+  },
+)
+
+withShell('an interrupted conversion is attempted three times', async (t) => {
+  const {deps, secretary, member, last, pack} = await meetingWithPack(t)
+  deps.config.libreOffice = await printing(t, 'half', 'kill $$')
+  await attachItemEnclosures(t, secretary, last, table)
+  await retry(deps)
+  t.regex((await model(member.client, last)).papers[1].notShown, /จะลองใหม่/)
+  await retry(deps)
+  t.regex((await downloadPdfPages(member.client, pack)).join(), /แสดงให้ตรงกับต้นฉบับไม่ได้\sแนบอยู่ในไฟล์นี้/)
+})
+
+test('a file with a linked picture is attached unconverted, and the secretary is told what to do', async (t) => {
+  const {deps, secretary, member, last, pack} = await meetingWithPack(t)
+  deps.config.libreOffice = 'no-such-libreoffice'
+  const file = {field: 'files', name: 'ตรา.odt', bytes: await textWithBackground('../emblem.png')}
+  const sent = await secretary.upload(`${last}/papers`, {}, file)
+  const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(last)
+  t.regex(page.text, /“ตรา\.odt” ไว้ในเล่ม เนื่องจากเชื่อมโยงกับรูปภาพ.*โปรดฝังรูปภาพ/)
+  t.regex((await model(member.client, last)).papers[1].notShown, /ข้อมูลภายนอก/)
+  t.regex((await downloadPdfPages(member.client, pack)).join(), /เชื่อมโยงเนื้อหานอกไฟล์\sแนบอยู่ในไฟล์นี้/)
+})
+
+withShell('files converted by an earlier release are converted again, unless the meeting is over', async (t) => {
+  const {deps, secretary, member, meeting, secret, pack} = await meetingWithPack(t)
+  deps.config.libreOffice = await printing(t, 'nonsense')
+  await attachItemEnclosures(t, secretary, secret, table)
+  deps.config.libreOffice = await printing(t, 'ยอดรวม')
+  await retry(deps, true)
+  t.regex((await downloadPdfPages(member.client, pack)).join(), /จัดทำครั้งที่ 3.*ยอดรวม/s)
+  t.notRegex(JSON.stringify(await deps.db.selectFrom('fileRendition').selectAll().execute()), /ยอดรวม/)
+  const {pdf} = (await model(secretary, secret)).papers[1]
+  await postAcceptedForm(t, secretary, `${meeting}/cancellation`, {reason: 'ประธานติดราชการ', version: '2'})
+  deps.config.libreOffice = await printing(t, 'later')
+  await retry(deps, true)
+  t.regex((await downloadPdfPages(secretary, pdf)).join(), /ยอดรวม/)
+})
+
+inLibreOffice(test)(
+  'the upload and invitation pages name the files that cannot be displayed, and link to converted pages',
+  async (t) => {
+    t.timeout(240_000)
+    const {deps, secretary, committeeId} = await meetingWithPack(t)
+    deps.config.libreOffice = 'soffice'
+    const meeting = await postAcceptedForm(t, secretary, '/meetings', {
+      committeeId,
+      heldOn: '25/2/2570',
+      startsAt: '09:30',
+      place: 'ก',
+    })
+    const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'งบประมาณ'}))
+    t.is((await model(secretary, `${meeting}/notice`)).callout.tone, 'info', 'no enclosure is warned of')
+    const sent = await secretary.upload(
+      `${item}/papers`,
+      {},
+      {...table, name: 'ร่าง.docx', bytes: await wordWithTrackedChange()},
+    )
+    const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(item)
+    t.regex(page.text, /ระบบแสดง “ร่าง\.docx” ให้ตรงกับต้นฉบับไม่ได้/)
+    const narrow = {...table, bytes: buildOneColumnWorkbook([dateCellWithFormat('#,##0.00')], 4)}
+    await attachItemEnclosures(t, secretary, item, narrow, {
+      ...table,
+      name: 'เก่า.xls',
+      bytes: buildOneColumnWorkbook([dateCellWithFormat('0')], 40, 'xls'),
+    })
+    await runJobs(deps)
+    const {text} = await secretary.get(`${meeting}/notice`)
+    t.regex(text, /ร่าง\.docx \(แสดงให้ตรง.*งบ\.xlsx \(แสดงให้ตรง.*#paper-\w+">4\.1-3 เก่า\.xls \(แปลงแล้ว/s)
+  },
+)

@@ -1,0 +1,102 @@
+import test from 'ava'
+import {
+  agendaItemInput,
+  extractErrorText,
+  meetingCalledForToday,
+  postAcceptedForm,
+} from '../../../support/committee/meetings.ts'
+
+test('a letter quotes a resolution verbatim to a party or task owner, and gets its number when it is sent', async (t) => {
+  const {
+    deps,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await meetingCalledForToday(t, {
+    items: [agendaItemInput({title: 'ย้ายนายปิติ', parties: 'นายปิติ ยินดี', secrecy: 'secret'})],
+  })
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบให้ย้าย'})
+  await postAcceptedForm(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่งย้าย', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const letters = `/resolutions/${id}/letters`
+
+  const panel = async () =>
+    (await secretary.getJson(item)).json().panels.find(({view}: {view: string}) => view.endsWith('_letters')).model
+  const {untold} = await panel()
+  t.deepEqual(
+    untold.map(({name}: {name: string}) => name),
+    ['นายปิติ ยินดี', 'สำนักงานจังหวัด'],
+  )
+  const {list} = (await secretary.getJson(untold[1].href)).json().form
+  const drafted = Object.fromEntries(list.map(({name, value}: {name: string; value: string}) => [name, value]))
+  t.regex(drafted.text, /^ขอให้ทำคำสั่งย้าย ภายในวันที่ 31 มกราคม พ\.ศ\. 2570\nจึงเรียนมาเพื่อโปรดดำเนินการ/)
+  t.regex(drafted.signer, /^ประธาน อ\.ก\.พ\./)
+  const {name} = await deps.db
+    .selectFrom('unit')
+    .select('name')
+    .where('kind', '=', 'district-office')
+    .executeTakeFirstOrThrow()
+  const {form} = (await secretary.getJson(`${letters}/new?to=${encodeURIComponent(name)}`)).json()
+  t.regex(form.fields.addressee.value, /^นายอำเภอ/, 'a letter to an agency goes to its head')
+
+  const input = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
+  const early = await secretary.post(letters, {...input, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
+  t.is(early.status, 422)
+  t.regex(extractErrorText(early.text), /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/)
+  t.regex(extractErrorText((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /โปรดระบุวันที่ของหนังสือด้วย/)
+  await postAcceptedForm(t, secretary, letters, input)
+  const {letters: written, untold: left} = await panel()
+  t.is(left.length, 1)
+  t.is(written[0].sent, null)
+  const page = `${letters}/${written[0].edit.split('/').at(-1)}`
+  await postAcceptedForm(t, secretary, page, {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
+  t.is((await secretary.post(page, {...input, version: '1'})).status, 409, 'changed meanwhile')
+
+  const print = await secretary.get(`${page}/print`)
+  for (const text of ['ลับ', 'มห 0017.2/55', '15 มกราคม 2570', 'หัวหน้าสำนักงานจังหวัด', 'เห็นชอบให้ย้าย'])
+    t.true(print.text.includes(text), text)
+  t.is((await secretary.get(`${page}/print?as=word`)).status, 200)
+  const sent = {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}
+  await postAcceptedForm(t, secretary, page, {...sent, text: 'โปรดรายงานตัวภายในสิบวัน', reason: 'ลืมบอกวันรายงานตัว'})
+  const corrected = (await secretary.get(`${page}/print`)).text
+  t.regex(corrected, /sheet-notes[\s\S]*ลืมบอกวันรายงานตัว[\s\S]*โปรดรายงานตัวภายในสิบวัน/)
+  t.false((await secretary.get(`${page}/print?edition=1`)).text.includes('โปรดรายงานตัวภายในสิบวัน'))
+  t.is((await members[0]?.client.get(page))?.status, 403)
+  t.is((await members[3]?.client.get(page))?.status, 404, 'whom it concerns hears of it by the letter alone')
+})
+
+test('a defeated motion is shown as defeated in the letter to its party, the minutes, the extract and the register', async (t) => {
+  const motion = 'ลงโทษปลดออกจากราชการ'
+  const {
+    deps,
+    meeting,
+    secretary,
+    items: [item = ''],
+  } = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'การลงโทษทางวินัย', proposal: motion})]})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})
+  const defeated = `ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}`
+  const vote = 'เห็นชอบ 2 ไม่เห็นชอบ 4 งดออกเสียง 0: ไม่ผ่าน'
+
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+  await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, written)
+  const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  const papers = [
+    `/resolutions/${id}/letters/${letter.id}/print`,
+    `${meeting}/minutes/print`,
+    `${meeting}/minutes/items/${item.split('/').at(-1)}/extract`,
+  ]
+  for (const path of [...papers, item, '/resolutions']) {
+    const {status, text} = await secretary.get(path)
+    t.is(status, 200, path)
+    t.true(text.includes(defeated), path)
+    if (path !== '/resolutions') t.true(text.includes(vote), path)
+  }
+})

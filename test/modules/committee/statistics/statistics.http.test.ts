@@ -1,0 +1,90 @@
+import test from 'ava'
+import {classifyTaskTimeliness} from '#modules/committee/statistics/statistics.ts'
+import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {quick} from '../../../support/marks.ts'
+import {person} from '../../../support/people.ts'
+import {countQueries} from '../../../support/queries.ts'
+
+type Row = {name: string; cells: {text: string; value: number | null}[]}
+
+test('a committee’s annual statistics show attendance, items considered and whether tasks were done on time', async (t) => {
+  const {
+    deps,
+    unitId,
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [first = '', second = ''],
+  } = await meetingCalledForToday(t, {
+    items: [agendaItemInput({parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'อีกเรื่อง', kind: ''})],
+    there: 5,
+  })
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${first}/opening`)
+  await postAcceptedForm(t, secretary, `${first}/resolution`, {
+    way: 'show',
+    for: '2',
+    against: '2',
+    casting: 'for',
+    text: 'เห็นชอบ',
+  })
+  await postAcceptedForm(t, secretary, `${first}/tasks`, {what: 'แจ้ง', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  await postAcceptedForm(t, secretary, `${meeting}/departures`, {memberId: members[1]?.id ?? ''})
+  await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: members[1]?.id ?? ''})
+  await postAcceptedForm(t, secretary, `${second}/opening`)
+  await postAcceptedForm(t, secretary, `${second}/closing`, {as: 'deferred'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+
+  const path = `/committees/${committeeId}/statistics`
+  const queries = countQueries(deps)
+  const {tables, lead} = (await secretary.getJson(path)).json()
+  const asked = queries.count()
+  t.regex(lead, /พ\.ศ\. 2570 มีการประชุม 1 ครั้ง และมีมติ 1 เรื่อง/)
+  const rows = (at: number): Row[] => tables[at].rows
+  const valuesOf = (row: Row | undefined) => row && [row.name, ...row.cells.map(({value, text}) => value ?? text)]
+  t.deepEqual(valuesOf(rows(1)[1]), ['นายวีระ กล้าหาญ', 'รองประธาน', 1, 0, 0, 100], 'once, though he went and came back')
+  t.deepEqual(valuesOf(rows(1)[5]), ['นายมานะ อดทน', 'ข้าราชการที่ได้รับเลือก', 0, 0, 1, 0])
+  t.deepEqual(rows(2).map(valuesOf), [
+    ['กำหนดแนวทางการบริหารทรัพยากรบุคคล', 1, 1, 0],
+    ['เรื่องเสนอเพื่อพิจารณา', 1, 0, 1],
+  ])
+  t.deepEqual(
+    rows(3).map((row) => row.cells[0]?.value),
+    [1, 0, 1, 1],
+  )
+  t.deepEqual(
+    rows(4).map((row) => row.cells[0]?.value),
+    [0, 0, 0, 1, 0, 0],
+  )
+
+  const recused = (await members[3]?.client.getJson(path))?.json().tables
+  t.is(recused[2].rows.length, 1, 'whom an item concerns does not find it among the figures either')
+  t.is((await secretary.get(`${path}/print?as=word`)).status, 200)
+  t.regex((await secretary.get(`${path}/print`)).text, /นายมานะ อดทน/)
+  t.is((await secretary.get(`${path}/export.xlsx`)).status, 200)
+  const governor = await person(deps, {roles: ['governor'], unitId})
+  t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
+  t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
+
+  await postAcceptedForm(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '26/2/2570',
+    startsAt: '09:30',
+    place: 'ที่เดิม',
+  })
+  // The new agenda copies a recusal, so the first request rebuilds the secretary's permissions and is not counted.
+  await secretary.getJson(path)
+  queries.reset()
+  await secretary.getJson(path)
+  t.is(queries.count(), asked, 'as many questions whatever happened')
+})
+
+quick(test)('a task is on time on its due date, and overdue from the next day', (t) => {
+  const dueOn = '2027-01-15'
+  t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-15'), 'open')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
+  t.is(classifyTaskTimeliness({dueOn: null, doneOn: null}, '2030-01-01'), 'openUndated')
+})

@@ -1,0 +1,186 @@
+import test, {type ExecutionContext} from 'ava'
+import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
+import type {StatementLine} from '#modules/compliance/statement/statement.ts'
+import {runJobs} from '#services/jobs'
+import {createLinkedForm} from '../../../duties/linked-form.ts'
+import {type Client, serve} from '../../../support/app.ts'
+import {extractErrorText} from '../../../support/committee/meetings.ts'
+import {exampleProvince, seeded} from '../../../support/example.ts'
+import {person} from '../../../support/people.ts'
+import {
+  insertOfficialFromForm,
+  postOfficialCorrection,
+  prefilledValues,
+} from '../../../support/personnel/official-form.ts'
+import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
+import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
+import {changeOfficial, depsWithoutRule, depsWithToday, insertCompliantOfficial} from '../support.ts'
+
+const statementPath = '/compliance/years/2570/statement/print'
+const statementFor = async (client: Client) => (await client.getJson(statementPath)).json()
+const removedFor = async (client: Client) => (await client.getJson('/compliance/years/2570/removed')).json().removed
+const probation = '/compliance/rules/civil-service/probation-evaluated'
+const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
+const ended = {fromDay: '1/1/2568', reason: 'ยกเลิก'}
+
+/** Sets up an office in which yesterday's check found an overdue probation evaluation. */
+async function officeInBreach(t: ExecutionContext) {
+  const office = await setUpComplianceOffice(t)
+  const {id: late} = await insertOfficialFromForm(office.deps, 1, office.treasury, {
+    firstName: 'ทดลอง',
+    surname: 'ทดสอบ',
+  })
+  await changeOfficial(office.deps, late, unevaluated)
+  await runComplianceCheck(depsWithToday(office.deps, '2027-01-14'))
+  return {...office, late}
+}
+
+test('ending a rule retroactively lists the removed breach in the memorandum and the statement, and raises an alert', async (t) => {
+  const {deps, as, hr, governor, save, approve} = await officeInBreach(t)
+  const change = await save(`${probation}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  t.regex((await governor.get(request)).text, /พ้นจากการนับ 1 รายการ.*นายทดลอง ทดสอบ.*สำนักงานคลัง/s)
+  t.deepEqual(await readOpenAlerts(hr), [])
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await runJobs(deps)
+  t.like(await readOpenAlerts(hr), [{id: null}, {id: null}], 'its proposer acknowledges neither')
+  t.regex((await governor.get(statementPath)).text, /มีผลย้อนหลัง.*ยกเลิกเกณฑ์/s)
+  t.regex((await removedFor(governor))[0].record, /นายทดลอง ทดสอบ.* · สำนักงานคลัง/)
+  t.deepEqual((await statementFor(await as({roles: ['centre-officer']}))).removed, [])
+  await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
+  t.regex((await statementFor(hr)).removed[0].cause, /กลับมานับอีก/)
+})
+
+test('a change cannot be signed once it would remove a breach that its memorandum does not name', async (t) => {
+  const {deps, treasury, governor, save, approve} = await officeInBreach(t)
+  const change = await save(`${probation}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  await insertCompliantOfficial(deps, treasury, unevaluated)
+  t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 409)
+  await governor.post(`${request}/signature`, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่', version: '1'})
+  await approve(change)
+})
+
+test('the memorandum and the list of removed breaches hide an absent official’s name from unauthorised readers', async (t) => {
+  const {deps, as, absent, hr, governor, save} = await setUpComplianceOffice(t)
+  await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
+  const change = await save(`${absenceRulePath}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  const {text} = await governor.get(request)
+  t.true(text.includes('สำนักงานคลัง') && !text.includes('นายหายไป'))
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await runJobs(deps)
+  t.regex((await removedFor(hr))[0].record, /นายหายไป/)
+  t.deepEqual(await removedFor(await as({roles: ['chief-auditor']})), [])
+})
+
+test('a breach that a new release no longer finds is listed with that cause, and raises no alert', async (t) => {
+  const {deps, governor} = await officeInBreach(t)
+  await runComplianceCheck(depsWithoutRule(deps, 'civil-service/probation-evaluated'))
+  t.regex((await removedFor(governor))[0].cause, /มากับโปรแกรม/)
+  t.deepEqual(await alertTexts(governor), [])
+})
+
+test('setting a parameter without approval raises an alert', async (t) => {
+  const {hr, governor} = await setUpComplianceOffice(t)
+  await hr.post(`${probation}/parameters/months`, {value: '8', reason: 'นโยบาย', version: '0'})
+  t.regex(String(await alertTexts(governor)), /จาก 6 เป็น 8 ตั้งแต่ 15 ม.ค. 2570/)
+})
+
+for (const [what, typed, cause, alerts] of [
+  ['a moved day is alerted', {onProbationSince: '1/12/2569'}, /แก้ไขวันที่/, [null]],
+  ['an emptied fact is alerted', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
+  ['an evaluation without a date is alerted', {probationEvaluations: '2'}, /ไม่เข้าเกณฑ์/, [null]],
+] as const)
+  test(`when a correction removes a breach, ${what}`, async (t) => {
+    const {deps, late, hr} = await officeInBreach(t)
+    const answer = await postOfficialCorrection(hr, late, typed)
+    t.is(answer.status, 303, String(extractErrorText(answer.text)))
+    await runJobs(deps)
+    t.regex((await statementFor(hr)).removed[0].cause, cause)
+    t.deepEqual(
+      (await readOpenAlerts(hr)).map(({id}) => id),
+      [...alerts],
+    )
+  })
+
+test('a breach removed by recording timely acts is listed but raises no alert', async (t) => {
+  const {deps, late, hr} = await officeInBreach(t)
+  for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
+    await createLinkedForm(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
+  await runJobs(deps)
+  t.regex((await statementFor(hr)).removed[0].cause, /บันทึกเพิ่ม/)
+  t.deepEqual(await readOpenAlerts(hr), [])
+})
+
+test('withdrawing a late act and re-entering it as on time raises an alert', async (t) => {
+  const {deps, as, governor, model} = await setUpComplianceOffice(t)
+  const officer = await as({roles: ['privacy-officer']})
+  const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
+  async function post(path: string, typed: Record<string, string>) {
+    const answer = await officer.post(path, {...prefilledValues((await model(path, officer)).form), ...typed})
+    t.is(answer.status, 303, `${path} ${extractErrorText(answer.text)}`)
+    await runJobs(deps)
+    return answer.location?.replace(/\?.*/, '')
+  }
+  const request = await post('/duties/privacy/requests/new', {...letter, receivedOn: '14/12/2569'})
+  await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู'})
+  await post(`${request}/withdrawal`, {reason: 'ผิด'})
+  t.deepEqual(await alertTexts(governor), [])
+  await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู', answeredOn: '12/1/2570'})
+  t.regex(String(await alertTexts(governor)), /1 รายการ เนื่องจากแก้ไขวันที่/)
+})
+
+test('the statement lists every breach that a setting change removes from the example province', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const client = await serve(t, deps)
+  const governor = client.as((await person(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})).cookie)
+  const admin = client.as((await person(deps, {roles: ['administrator'], unitId: null})).cookie)
+  const raised = deps.db.selectFrom('alert').select('message').where('subject', 'in', ['Setting', 'Holiday', 'Check'])
+  t.deepEqual(await raised.execute(), [])
+  const failed = ({total, olderOpen, olderPast}: Record<'total' | 'olderOpen' | 'olderPast', StatementLine>) =>
+    total.breached + total.missed + total.excepted + olderOpen.checked + olderPast.checked
+  for (const [key, value] of [
+    ['records.audit', '15/1/2570'],
+    ['modules.off', 'audit'],
+  ] as const) {
+    const before = await statementFor(governor)
+    await admin.post(`/settings/${key}`, {value, reason: 'ทดลอง'})
+    await runComplianceCheck(deps)
+    const after = await statementFor(governor)
+    const count = failed(before) - failed(after)
+    t.is(after.removed.length - before.removed.length, count)
+    t.regex(String((await alertTexts(governor))[0]), new RegExp(`เลิกนับรายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติ ${count} รายการ`))
+  }
+  t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
+})
+
+test('a relaxed parameter that removes a current breach is listed with its editor', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
+  const keeper = (await serve(t, deps)).as(cookie)
+  // A parameter applies from today on, so it can only remove the breach of a future-dated act.
+  const leave = await deps.db
+    .selectFrom('officialLeave')
+    .innerJoin('official', 'official.id', 'officialLeave.officialId')
+    .select('officialLeave.id')
+    .where('officialLeave.state', '=', 'approved')
+    .where('personnelType', '=', 'ข้าราชการ')
+    .executeTakeFirstOrThrow()
+  await deps.db
+    .updateTable('officialLeave')
+    .set({kind: 'sick', fromDay: '2027-06-07', toDay: '2027-06-11', hasCertificate: 0})
+    .where('id', '=', leave.id)
+    .execute()
+  const path = '/compliance/rules/prime-minister/sick-leave-certificate/parameters/days'
+  for (const [version, value] of ['1', '18'].entries()) {
+    const typed = {value, reason: 'นโยบาย', version: String(version)}
+    const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
+    if (confirmed) await keeper.post(path, {...typed, confirmed})
+    await runComplianceCheck(deps)
+  }
+  t.regex((await removedFor(keeper)).at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
+})

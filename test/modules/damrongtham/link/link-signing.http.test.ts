@@ -1,0 +1,193 @@
+import test, {type ExecutionContext} from 'ava'
+import {linkApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {linkOffice, referralLetterInput} from '../../../support/damrongtham/links.ts'
+import {letterRewordingSteps} from '../../../support/damrongtham/rewording.ts'
+import {pdfNamed} from '../../../support/services/stored-files.ts'
+import {createApiClient} from '../../../support/services/tokens.ts'
+import {printedText, reword} from '../../../support/services/wording.ts'
+
+const scan = pdfNamed('signed.pdf', 'scan')
+
+async function signedByPen(t: ExecutionContext, fields: Record<string, string> = {}) {
+  const office = await linkOffice(t)
+  const matter = await office.sorted({mayShare: 1})
+  const link = await matter.proposed()
+  const {id, version} = await link.paper()
+  const {accountId: signer} = await office.deps.db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where('role', '=', 'head-of-office')
+    .executeTakeFirstOrThrow()
+  const pen = {signer, signedOn: '15/1/2570', outcome: 'approve', version: String(version), ...fields}
+  t.is((await office.head.upload(`/decisions/${id}/paper`, pen, scan)).status, 303)
+  return {...office, matter, link}
+}
+
+test('the printed memorandum names subject and addressee until a handover, and has the draft code at its foot', async (t) => {
+  const {sorted, chief} = await linkOffice(t)
+  const matter = await sorted({mayShare: 1})
+  const link = await matter.proposed()
+  const print = `/decisions/${(await link.paper()).id}/print`
+  const [memorandum = '', rest = ''] = (await printedText(chief, print)).split('ใบสั่งการ')
+  t.true(memorandum.includes(`ถึงนายอำเภอดอนตาล เรื่อง ${referralLetterInput.title}`))
+  t.notRegex(memorandum, /รหัสร่าง/)
+  t.regex(rest, /รหัสร่างหนังสือ (\w{12}).*น้ำเซาะถนนขาด.*รหัสร่าง \1/s)
+  t.notRegex(rest, /บัวลา/)
+  await link.sign()
+  t.regex(await printedText(chief, print), /ดอนตาล/)
+  await matter.put({state: 'handed-over'})
+  t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
+})
+
+test('an earlier request keeps the draft code in its text, and a changed letter cannot be signed', async (t) => {
+  const {deps, sorted, chief} = await linkOffice(t)
+  const link = await (await sorted()).proposed()
+  const earlier = await linkApprovalKind.draw(deps.db, link.id, {letterWording: ''})
+  t.regex(earlier?.document.opening ?? '', /ที่เสนอมาพร้อมนี้ \(รหัสร่าง \w{12}\)$/)
+  const {id, version} = await link.paper()
+  await deps.db.updateTable('link').set({what: 'ข้อความอื่น'}).execute()
+  t.is((await chief.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status, 409)
+  await deps.db.updateTable('link').set({what: referralLetterInput.what}).execute()
+  await link.sign()
+})
+
+test('a draft is shown as returned only after its signer has sent it back', async (t) => {
+  const {sorted, officer, district} = await linkOffice(t)
+  const link = await (await sorted()).proposed({asDraft: 'on'})
+  const labels = async () => [
+    (await link.page()).badge.label,
+    (await officer.getJson('/damrongtham/links?show=all')).json().rows[0].badge.label,
+  ]
+  t.deepEqual(await labels(), ['ร่าง', 'ร่าง'])
+  t.regex((await officer.get('/')).text, /เสนอร่างหนังสือส่งต่อ/)
+  await link.act(officer, 'correct', {...referralLetterInput, agencyId: district})
+  await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
+  t.deepEqual(await labels(), ['ส่งคืนให้แก้ไข', 'ส่งคืนให้แก้ไข'])
+})
+
+test('letters and reminders take the number from the correspondence registry, and a duplicate number requires confirmation', async (t) => {
+  const {link, sorted, on, night, officer, governor, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
+  t.regex(await printedText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
+  const onScreen = await (await sorted()).sent()
+  const before = await onScreen.row()
+  t.is(before.number, 1)
+  const {linkOn} = letterRewordingSteps(t, officer, governor)
+  const record = async (page: string, number: string, signedOn: string) =>
+    officer.upload(
+      await linkOn(page, '/originals/'),
+      {letter: `มห 0017.1/${number}`, signedOn, version: '0', confirmed: 'none'},
+      scan,
+    )
+
+  on('2027-01-19')
+  const print = `${onScreen.address}/print`
+  t.regex((await record(print, '1450', '18/1/2570')).text, /1450.*หรือไม่/)
+  t.is((await record(print, '1460', '14/1/2570')).status, 422)
+  t.is((await record(print, '1460', '18/1/2570')).status, 303)
+  t.regex(await printedText(contact, print), /\/1460.*18 มกราคม 2570/s)
+  t.not((await onScreen.row()).countsFrom, before.countsFrom)
+
+  await night('2027-02-26')
+  on('2027-03-01')
+  const reminder = `${onScreen.address}/reminders/1`
+  t.like((await officer.getJson(`${reminder}?number=blank`)).json(), {letter: null, date: null})
+  t.is((await record(reminder, '1700', '25/2/2570')).status, 422)
+  t.is((await record(reminder, '1'.repeat(105), '1/3/2570')).status, 422)
+  t.is((await record(reminder, '1700', '1/3/2570')).status, 303)
+  t.regex(
+    await printedText(contact, reminder),
+    /\/1700.*1 มีนาคม 2570.*หนังสือสำนักงานจังหวัดมุกดาหาร ที่ มห 0017.1\/1460 ลงวันที่ 18 มกราคม/s,
+  )
+})
+
+test('the scan on an approval request opens only for the officer who has revealed the petitioner', async (t) => {
+  const {deps, matter, link, officer, head, chief} = await signedByPen(t)
+  const file = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
+  const address = `/files/${file.id}`
+  const opens = () => Promise.all([officer, head, chief].map(async (who) => (await who.get(address)).status))
+  t.deepEqual(await opens(), [404, 404, 404])
+  t.notRegex(JSON.stringify(file), /signed\.pdf/, 'the scan is encrypted')
+  t.regex((await officer.get(`${link.address}/print`)).text, /โปรดเปิดดูข้อมูลผู้ร้อง/)
+  await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  t.deepEqual(await opens(), [200, 404, 404])
+  t.true((await officer.get(`${link.address}/print`)).text.includes(address))
+  t.true([403, 404].includes((await (await createApiClient(officer)).get(address)).status))
+  await head.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  await head.post(`${matter.address}/hiding`, {phrases: 'น้ำเซาะ', reason: 'เจ้าตัวขอ'})
+  t.deepEqual(await opens(), [404, 200, 404])
+  await matter.put({state: 'handed-over'})
+  t.deepEqual(await opens(), [404, 404, 404])
+})
+
+test('the signer’s changes are readable only after revealing the petitioner, and survive a correction', async (t) => {
+  const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
+  const print = `${link.address}/print`
+  const form = await letterRewordingSteps(t, officer, governor).linkOn(print, '/originals/')
+  const showsChanges = async (who = officer) =>
+    (await Promise.all([who.get(print), who.get(form), who.getJson(form)])).map(({text}) => text.includes('เติมชื่อ'))
+  const correct = (version: string, fields = {}) => officer.upload(form, {version, reason: 'สแกนใหม่', ...fields}, scan)
+  t.deepEqual(await showsChanges(), [false, false, false])
+  t.is((await correct('1', {signerChanges: ''})).status, 303)
+  const stale = await correct('1')
+  t.is(stale.status, 409)
+  t.notRegex(stale.text, /บัวลา/)
+
+  await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  t.is((await correct('2')).status, 303, 'the form was opened before the reveal')
+  t.deepEqual(await showsChanges(), [true, true, true])
+  for (const who of [head, governor, contact]) t.deepEqual(await showsChanges(who), [false, false, false])
+  t.is((await correct('3', {signerChanges: ''})).status, 303)
+  t.deepEqual(await showsChanges(), [false, false, false])
+})
+
+test('edited wording is rejected if it contains the petitioner’s first name, unless a different surname follows', async (t) => {
+  const {sorted, officer, governor} = await linkOffice(t)
+  const link = await (await sorted({mayShare: 1})).proposed({asDraft: 'on'})
+  const editor = await letterRewordingSteps(t, officer, governor).linkOn(link.address, 'service-link/')
+  const add = async (words: string) => (await reword(officer, editor, (text) => `${text}\nติดต่อ${words}`)).status
+  for (const words of ['นางบัวลา', 'คุณบัวลาโดยตรง', 'นาง บัวลา ได้ทุกวัน', 'นางบัวลา\nขอบคุณ', 'นางบัวลา ผาสุข'])
+    t.is(await add(words), 422, words)
+  for (const words of ['นางบัวลา ใจดี', 'นางบัวลาวัลย์ ใจดี ได้ทุกวัน']) t.is(await add(words), 303, words)
+})
+
+test('a comment from paper is stored and shown without the name of the petitioner', async (t) => {
+  const {deps, link, officer, chief} = await signedByPen(t, {words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'})
+  const page = `/decisions/${(await link.paper()).id}`
+  for (const {name} of await deps.db.introspection.getTables())
+    t.notRegex(
+      JSON.stringify(
+        await deps.db
+          .selectFrom(name as 'decision')
+          .selectAll()
+          .execute(),
+      ),
+      /บัวลา/,
+      name,
+    )
+  t.regex(await printedText(officer, `${page}/print`), /ให้แจ้งนาง\[ปกปิด\] ด้วย/)
+  // Earlier releases stored a comment as it was typed.
+  await deps.db.updateTable('decisionStep').set({words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'}).execute()
+  for (const who of [officer, chief])
+    for (const path of [page, `${page}/print`]) t.notRegex((await who.getJson(path)).text, /บัวลา/)
+})
+
+test('redaction of an on-screen comment does not reveal to its signer which name is the petitioner’s', async (t) => {
+  const {sorted, officer, chief} = await linkOffice(t)
+  const link = await (await sorted()).proposed()
+  const page = `/decisions/${(await link.paper()).id}`
+  t.regex((await chief.get(page)).text, /โปรดอย่าระบุชื่อ/)
+  t.regex((await officer.get(`${page}/paper`)).text, /โปรดอย่าระบุชื่อ/)
+  await link.sign({outcome: 'return', returnTo: '0', words: 'นางบัวลา ผาสุข หรือนางคำมี ใจดี'})
+  for (const path of [page, `${page}/print`, link.address]) {
+    t.regex((await officer.getJson(path)).text, /นาง\[ปกปิด\] หรือนางคำมี/, path)
+    t.notRegex((await chief.getJson(path)).text, /บัวลา|คำมี/, path)
+  }
+  t.regex((await chief.get(page)).text, /อ่านได้เฉพาะหน่วยงานผู้เสนอ/)
+})
+
+test('the reason for a recall is recorded in the audit trail without the petitioner’s name', async (t) => {
+  const {sorted, officer} = await linkOffice(t)
+  const {id, version} = await (await (await sorted()).proposed()).paper()
+  await officer.post(`/decisions/${id}/recall`, {version: String(version), reason: 'นางบัวลา ผาสุข ขอแก้ไข'})
+  t.regex((await officer.getJson(`/decisions/${id}`)).text, /นาง\[ปกปิด\] ขอแก้ไข/)
+})

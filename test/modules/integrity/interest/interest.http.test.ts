@@ -1,0 +1,256 @@
+import test, {type ExecutionContext} from 'ava'
+import {fixedDateClock} from '#lib'
+import {isDesignatedPosition} from '#modules/integrity/interest/interest.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
+import {runJobs} from '#services/jobs'
+import type {Client} from '../../../support/app.ts'
+import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {quick} from '../../../support/marks.ts'
+import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
+import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
+import {submitWithReason} from '../../../support/retype.ts'
+import {attachment, fileIds} from '../../../support/services/attachments.ts'
+import {rowOpening} from '../../../support/tasks.ts'
+
+const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
+const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
+const gift = {what1: 'ผ้าไหม', value1: '500', giverIs: 'other', receivedOn: '1/1/2570', occasion: 'ปีใหม่'}
+
+const declare = (who: Client, officialId: string | null, more: object = {}) =>
+  who.postJson(`/integrity/interests/officials/${officialId}/new`, {...shares, ...more})
+
+async function orderOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {deps, province, bySystem} = office
+  const order = (head: Parameters<typeof orderHeadingInput>[0], ...lines: ReturnType<typeof orderLineInput>[]) =>
+    bySystem(async (tx) => {
+      const id = await recordOrder(tx, deps, province, orderHeadingInput(head))
+      for (const line of lines) await addOrderLine(tx, id, line)
+      await putRecordedOrderInForce(tx, deps, id, {version: 1})
+      await applyOrder(tx, id)
+      return id
+    })
+  const listed = async () => (await office.officer.getJson('/integrity/interests')).json().items
+  const outcomes = async () => {
+    await runJobs(deps)
+    const rules = ['anti-corruption/interests-given-up', 'anti-corruption/post-change-notified']
+    const rows = await deps.db
+      .selectFrom('ruleResult')
+      .selectAll()
+      .where('ruleId', 'in', rules)
+      .orderBy('ruleId')
+      .execute()
+    return rows.map(({outcome, dueOn}) => (outcome === 'due' ? dueOn : outcome))
+  }
+  return {...office, order, listed, outcomes}
+}
+
+quick(test)(
+  'a line of the designated positions setting matches a position type, a type with its level, or a title',
+  (t) => {
+    const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
+    const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
+    t.deepEqual(
+      lines.filter((line) => isDesignatedPosition(held, [line])),
+      lines.slice(0, 4),
+    )
+  },
+)
+
+test('appointment to a designated position requires a declaration, giving up shares and a notice to the NACC', async (t) => {
+  const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  const other = await colleague('อยู่ ที่เดิม')
+  await order(
+    {kind: 'promote'},
+    orderLineInput(who.officialId, director),
+    orderLineInput(other.officialId, {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}),
+  )
+  const [{href, name, postLeft}, ...more] = await listed()
+  t.deepEqual([name, postLeft, more], [who.name, null, []])
+  t.deepEqual(await outcomes(), ['undecided', '2027-02-04'])
+  t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
+
+  t.is((await declare(who, who.officialId)).status, 201)
+  t.truthy(await rowOpening(who, `${href}/declaration`))
+  t.deepEqual(listInvalidFields(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
+  await who.postJson(`${href}/declaration`, {affirmed: 'yes', version: 1})
+  t.deepEqual(await outcomes(), ['2027-02-09', '2027-02-04'])
+  t.regex((await who.get('/')).text, /สละหุ้น/)
+  t.regex((await who.get(href)).text, /รายการที่ยืนยัน/)
+
+  const {id} = await deps.db.selectFrom('interest').select('id').executeTakeFirstOrThrow()
+  await who.postJson(`/integrity/interests/${id}/end`, {givenUpOn: '14/1/2570', reason: 'ขายหุ้น', version: 1})
+  const notice = {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 2}
+  t.is((await who.postJson(`${href}/notice`, notice)).status, 403)
+  await officer.postJson(`${href}/notice`, notice)
+  t.deepEqual(await outcomes(), ['met', 'met'])
+
+  const his = `/integrity/interests/officials/${who.officialId}`
+  t.regex((await who.get(his)).text, /ขายหุ้น/)
+  const auditor = await colleague('หลาย หน้าที่', ['administrator', 'chief-auditor', 'agency-hr-clerk', 'unit-head'])
+  for (const outsider of [other, chief, auditor]) {
+    for (const path of [href, his, `${his}/new`]) t.is((await outsider.get(path)).status, 404, path)
+    t.is((await declare(outsider, who.officialId)).status, 404)
+    t.notRegex((await outsider.get('/trail')).text, /โขงทอง/)
+  }
+})
+
+test('leaving a designated position requires only the NACC notice, and a cancelled order requires nothing', async (t) => {
+  const {colleague, officer, order, listed, outcomes} = await orderOffice(t)
+  const who = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const correctsOrderId = await order({kind: 'resign'}, orderLineInput(who.officialId))
+  t.deepEqual(await outcomes(), ['not-applicable', '2027-02-04'])
+  t.regex((await officer.get((await listed())[0].href)).text, /อีก 2 ปี จนถึงวันที่ 9 ม\.ค\. 2572/)
+  await order({kind: 'cancel', correctsOrderId})
+  t.deepEqual(await outcomes(), [])
+  t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
+})
+
+test('the Today page stops asking for the declaration of an official who has left, but still asks for the NACC notice', async (t) => {
+  const {colleague, officer, order} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  const declarations = async () =>
+    (await officer.getJson('/')).json().queue.filter(({href}: {href: string}) => /post-changes\/\w+$/.test(href))
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
+  t.is((await declarations()).length, 1)
+  await order({kind: 'resign', effectiveOn: '2027-01-12'}, orderLineInput(who.officialId))
+  t.deepEqual(await declarations(), [])
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\. เรื่องการพ้นจากตำแหน่ง/)
+})
+
+test('the NACC notice deadline runs from the order’s signature, even if the order takes effect months later', async (t) => {
+  const {deps, bySystem, colleague, officer, order, listed, outcomes} = await orderOffice(t)
+  const leaver = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const taker = await colleague('ก้าว หน้าดี')
+  const effectiveOn = '2027-10-01'
+  const ids = [
+    await order({kind: 'resign', effectiveOn}, orderLineInput(leaver.officialId)),
+    await order({kind: 'promote', effectiveOn}, orderLineInput(taker.officialId, director)),
+  ]
+  t.deepEqual(await outcomes(), ['not-applicable', 'not-applicable', '2027-02-04', '2027-02-04'])
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
+  t.notRegex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+  for (const {href} of await listed())
+    await officer.postJson(`${href}/notice`, {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 1})
+  Object.assign(deps.clock, fixedDateClock(effectiveOn))
+  for (const id of ids) await bySystem((tx) => applyOrder(tx, id))
+  t.deepEqual((await outcomes()).slice(2), ['met', 'met'])
+  t.regex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+})
+
+test('the person running a meeting is warned of members with a possible conflict of interest, without details', async (t) => {
+  const {secretary, members, meeting} = await subcommitteeOffice(t)
+  const [, holder, input, longAgo, free] = members
+  if (!holder || !input || !longAgo || !free) throw new Error('five members')
+  await declare(holder, holder.officialId)
+  await declare(free, free.officialId, {party: 'ร้านอื่น'})
+  await input.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
+  await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
+  const {address: path, invite, open} = await meeting()
+  await postAcceptedForm(t, secretary, `${path}/items`, {
+    part: '4',
+    title: 'จ้าง บจก.โขงทองก่อสร้าง',
+    parties: 'นายสมปอง ขอย้าย',
+    secrecy: 'open',
+  })
+  await invite()
+  await open()
+  const item = (await secretary.getJson(`${path}/room`)).json().items.at(-1).href
+  const warned = async (who: Client, path = item) =>
+    (await who.getJson(path))
+      .json()
+      .tied?.items.map(({text}: {text: string}) => text)
+      .sort()
+  const both = [holder.name, input.name].sort()
+  t.deepEqual([await warned(secretary), await warned(input), await warned(free)], [both, [input.name], undefined])
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  t.notRegex((await secretary.get(`${path}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
+  await postAcceptedForm(t, secretary, `${item}/recusals`, {memberId: input.memberId, way: 'declared', ground: 'party'})
+  t.deepEqual(await warned(secretary, `${path}/room`), [holder.name])
+})
+
+test('the chief auditor is warned of an auditor’s possible conflict of interest with the agency, but a colleague is not', async (t) => {
+  const {chief, auditor, engagement, agency} = await setUpOpenedEngagement(t)
+  const warning = /อาจมีส่วนได้เสียกับหน่วยรับตรวจ/
+  const team = `${engagement}/team`
+  await declare(chief.client, chief.caller.actor.officialId, {agencyId: agency})
+  t.regex((await chief.client.get(team)).text, warning)
+  t.notRegex((await auditor.client.get(team)).text, warning)
+  await auditor.client.postJson('/integrity/gifts/new', {...gift, giver: 'นางผู้ ให้ของ', agencyId: agency})
+  t.regex((await auditor.client.get(team)).text, warning)
+  const {text} = await chief.client.get(`${team}/members/new`)
+  t.is(text.split(warning).length, 3)
+  t.notRegex(text + (await chief.client.get(team)).text, /ผ้าไหม|ให้ของ/)
+})
+
+test('a position is shown as designated by the office’s own setting, and marking it as not designated suspends its duties until undone', async (t) => {
+  const {colleague, officer, order, listed} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
+  const [{href}] = await listed()
+  t.regex((await who.get(href)).text, /สำนักงานเป็นผู้ตั้งค่ารายการตำแหน่ง/)
+  await officer.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})
+  t.notRegex((await who.getJson(href)).json().lead, /ต้องสละ/)
+  await officer.postJson(`${href}/revival`, {reason: 'อ่านประกาศผิด', version: 2})
+  t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+})
+
+test('an official’s personnel file links to their private interests for HR, but not for an agency clerk', async (t) => {
+  const {colleague, officer} = await docketOffice(t)
+  const {officialId} = await colleague('ก้าว หน้าดี')
+  const clerk = await colleague('ธุร การดี', ['agency-hr-clerk'])
+  const leads = async (who: Client) =>
+    (await who.get(`/personnel/officials/${officialId}`)).text.includes(`/integrity/interests/officials/${officialId}`)
+  t.deepEqual([await leads(officer), await leads(clerk)], [true, false])
+})
+
+test("the governor reads an official's interests, but cannot open the form that declares them", async (t) => {
+  const {governor, officer} = await docketOffice(t)
+  const path = `/integrity/interests/officials/${officer.officialId}`
+  t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
+})
+
+test('an HR officer cannot mark their own new position as not designated', async (t) => {
+  const {head, officer, order, listed} = await orderOffice(t)
+  await order({kind: 'promote'}, orderLineInput(officer.officialId, director))
+  const [{href}] = await listed()
+  const waive = async (who: Client) =>
+    (await who.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})).status
+  t.deepEqual([await waive(officer), await waive(head)], [403, 200])
+})
+
+test('HR staff can backdate and correct declarations of interest, except their own', async (t) => {
+  const {deps, colleague, officer, order, listed} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
+  const [{href}] = await listed()
+  await declare(officer, who.officialId, {declaredOn: '11/1/2570'})
+  const {id, declaredOn} = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
+  t.is(declaredOn, '2027-01-11')
+  t.is(await submitWithReason(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
+  await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [attachment])
+  const [wrongScans = 'none'] = await fileIds(deps)
+  t.is(await submitWithReason(who, `${href}/correction`), 403)
+  t.is(await submitWithReason(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)
+  t.deepEqual(await fileIds(deps), [])
+  t.like(await deps.db.selectFrom('postChange').selectAll().executeTakeFirstOrThrow(), {
+    declaredOn,
+    naccToldOn: null,
+    naccLetter: null,
+  })
+  t.is(await submitWithReason(officer, `/integrity/interests/${id}/correction`, {party: 'ร้านใหม่'}), 303)
+  t.like(await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow(), {party: 'ร้านใหม่'})
+  t.is(await submitWithReason(officer, `/integrity/interests/${id}/correction`, {remove: 'yes'}), 303)
+  await declare(officer, officer.officialId, {declaredOn: '11/1/2570'})
+  const own = await deps.db.selectFrom('interest').selectAll().where('id', '!=', id).executeTakeFirstOrThrow()
+  t.is(own.declaredOn, '2027-01-15')
+  t.is(await submitWithReason(officer, `/integrity/interests/${own.id}/correction`), 403)
+})

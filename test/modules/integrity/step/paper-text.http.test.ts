@@ -1,0 +1,127 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
+import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
+import {changeSettings} from '#services/settings'
+import {insertTestCommittee} from '../../../support/committee/committees.ts'
+import {onceOf} from '../../../support/database.ts'
+import {listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {decidingOffice, offenceInput, suspensionInput} from '../../../support/services/disciplinary-decisions.ts'
+
+const once = onceOf(test)
+
+/**
+ * Asserts that the document awaiting signature is not reported as outdated if an earlier release stored `earlier` in
+ * place of `present`.
+ */
+async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegExp, earlier: string) {
+  const step = await deps.db
+    .selectFrom('docketStep')
+    .selectAll()
+    .where('state', '=', 'proposed')
+    .executeTakeFirstOrThrow()
+  const store = (paper: string | null) =>
+    deps.db.updateTable('docketStep').set({paper}).where('id', '=', step.id).execute()
+  const document = {...JSON.parse(step.paper ?? ''), wording: undefined}
+  t.regex(JSON.stringify(document), present)
+  await store(JSON.stringify(document).replace(present, earlier))
+  const request = {subjectId: step.id, proposedOn: step.onDay, document, names: {}}
+  t.deepEqual(await docketStepApproval.drifted?.(deps, deps.db, request, step.onDay), [])
+  await store(step.paper)
+}
+
+once('a memorandum names its proposer’s post and unit, and a letter has unit and telephone at its foot', async (t) => {
+  const {caseOf, bySystem} = await inquiryOffice(t)
+  await bySystem((tx) =>
+    changeSettings(tx, 'ตั้งค่า', {'office.name': 'สำนักงานจังหวัดมุกดาหาร', 'office.phone': '0 4200 0000'}),
+  )
+  const {take, paper} = await caseOf(null)
+  await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
+  t.regex(
+    await paper('grounds-decided'),
+    /ส่วนราชการ<\/strong> สำนักงานคลัง.*เรียน<\/strong> ผู้ว่าราชการจังหวัดมุกดาหาร.*รับเรื่อง\)<\/p>\s*<p>นักวิชาการเงิน/s,
+  )
+  await take('told', {what: 'receipt'})
+  t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
+})
+
+once('the chair signs a request for an extension, and the order on an objection omits its own deadline', async (t) => {
+  const {deps, caseOf, lawyer} = await inquiryOffice(t)
+  const {appoint, take, send, paper, keysOf, latest, sign} = await caseOf()
+  await appoint()
+  await take('extended', {of: 'inquiry', days: '30', words: 'รอเอกสาร'})
+  t.regex(await paper('extended'), /เที่ยงธรรม\)<\/p>\s*<p>ประธานกรรมการสอบสวน/)
+  const [member = ''] = await keysOf(lawyer)
+  await take('objection', {member, ground: 'quarrel', words: 'เคยมีคดีต่อกัน'})
+  await send('objection-decided', {objection: (await latest('objection')).id, outcome: 'refused', words: 'ไม่พบคดี'})
+  await acceptsEarlierText(t, deps, /"ไม่มีคำชี้แจง"}/, '$&,{"label":"ต้องสั่งภายในวันที่","value":"30 มกราคม พ.ศ. 2570"}')
+  await sign()
+  t.notRegex(await paper('objection-decided'), /ต้องสั่ง(คำคัดค้าน)?ภายใน/)
+})
+
+once(
+  'a suspension order states one criminal ground, and an API client may still send the combined value',
+  async (t) => {
+    const {begun, colleague, officer} = await decidingOffice(t)
+    for (const [cause, name, ground] of [
+      ['prosecuted', 'สมพร ดงหลวง', 'ถูกฟ้องคดีอาญา'],
+      ['suspected', 'สุชาติ หว้านใหญ่', 'ต้องหาว่ากระทำความผิดอาญา'],
+      ['criminal', 'อนันต์ หนองสูง', 'ถูกฟ้องคดีอาญาหรือต้องหาว่ากระทำความผิดอาญา'],
+    ] as const) {
+      const {id, take, paper} = await begun('serious', await colleague(name))
+      t.is((await officer.get(newStepPath(id, 'suspended'))).text.includes(`value="${cause}"`), cause !== 'criminal')
+      await take('suspended', {...suspensionInput, cause})
+      t.true((await paper()).includes(` ${ground} ในเรื่อง`), cause)
+    }
+  },
+)
+
+once(
+  'an expulsion order puts the name inside the Thai verb phrase, and an order submitted in the earlier wording can still be signed',
+  async (t) => {
+    const {deps, serious} = await decidingOffice(t)
+    await (await serious()).send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
+    await acceptsEarlierText(t, deps, /ลงโทษไล่ (นายผิด วินัยจริง) ออกจากราชการ/, 'ลงโทษไล่ออกจากราชการ $1')
+  },
+)
+
+once('the letter to the committee states the accusation of a manifest offence, or refers to the file', async (t) => {
+  const {deps, caseOf, province} = await inquiryOffice(t)
+  await insertTestCommittee(deps, province)
+  const manifest = {ground: 'sentence', proof: 'คำพิพากษา', words: 'คดีถึงที่สุด'}
+  const letter = {to: 'province', words: 'เห็นควรลงโทษ'}
+  const stated = await caseOf('serious', {witnesses: 'นางสมพร เห็นจริง'})
+  t.deepEqual(listInvalidFields(await stated.send('manifest', {...manifest, matter: 'ยักยอกเงินของนางสมพร เห็นจริง'})), [
+    'matter',
+  ])
+  await stated.take('manifest', {...manifest, matter: 'ยักยอกเงินค่าสินค้า'})
+  await stated.take('sent-to-committee', letter)
+  t.regex(await stated.paper('sent-to-committee'), /ในเรื่อง ยักยอกเงินค่าสินค้า และ/)
+  const unstated = await caseOf()
+  await unstated.take('manifest', manifest)
+  await unstated.send('sent-to-committee', letter)
+  await acceptsEarlierText(t, deps, /ที่ปรากฏตามสำนวนที่ส่งมาด้วย \(ลักษณะเรื่อง: (.*?)\)/, '$1')
+})
+
+once('a request prints the number of its memorandum, but not that of an order', async (t) => {
+  const {deps, head, caseOf} = await inquiryOffice(t)
+  const {take, appoint} = await caseOf(null)
+  await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน', letter: 'มห 0017.5/ล 12'})
+  await appoint()
+  const numbers = []
+  for (const {id} of await deps.db.selectFrom('decision').select('id').orderBy('id').execute())
+    numbers.push((await head.getJson(`/decisions/${id}/print`)).json().letter)
+  t.deepEqual(numbers, ['มห 0017.5/ล 12', null])
+})
+
+once('an odd number of committee signatures puts the last one in a regular signature row', async (t) => {
+  const {appoint, take, meeting, paper} = await (await inquiryOffice(t)).caseOf()
+  await appoint()
+  await take('meeting', await meeting('first'))
+  const rows = (await paper('meeting')).split('class="sign-lines"').slice(1)
+  t.deepEqual(
+    rows.map((row) => row.match(/class="sign-line"/g)?.length),
+    [2, 1],
+  )
+})

@@ -1,0 +1,65 @@
+import test, {type ExecutionContext} from 'ava'
+import {originalPath} from '#services/documents'
+import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
+import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {scan} from '../../../support/moving-in/case.ts'
+import {submitWithReason} from '../../../support/retype.ts'
+import {decidingOffice, salaryDeductionInput} from '../../../support/services/disciplinary-decisions.ts'
+import {printedText} from '../../../support/services/wording.ts'
+
+const original = {...scan, field: 'scan'}
+const signerChanges = 'แก้ 15 วัน เป็น 7 วัน'
+const warning = /ให้ถือตามต้นฉบับ/
+
+async function changedLetter(t: ExecutionContext) {
+  const {minor, officer, governor} = await decidingOffice(t)
+  const {take, page} = await minor()
+  await take('told', {what: 'receipt'})
+  const [{id, paper, number}] = (await page(officer)).steps
+  const formOf = (edition: number) => originalPath('docket-paper', id, edition)
+  t.is((await officer.upload(formOf(1), {signerChanges, version: '0'}, original)).status, 303)
+  return {officer, governor, paper, number, formOf}
+}
+
+test('a letter keeps its scan and the signer’s changes when it gets a number and another date', async (t) => {
+  const {officer, governor, paper, number} = await changedLetter(t)
+  t.like(await readPrefilledFields(officer, number), {signerChanges})
+  t.is((await officer.post(number, {letter: 'มห 7', signedOn: '14/1/2570'})).status, 303)
+  t.regex(await printedText(officer, paper), warning)
+  const download = `${paper}?as=scan`
+  t.deepEqual([(await officer.get(download)).status, (await governor.get(download)).status], [200, 404])
+})
+
+test('a wrong scan is removed from all versions of the document', async (t) => {
+  const {officer, paper, formOf} = await changedLetter(t)
+  const correction = {reason: 'บันทึกผิด', version: '1'}
+  t.is((await officer.post(formOf(1), {...correction, letter: 'มห 7', signedOn: '15/1/2570'})).status, 303)
+  t.regex(await printedText(officer, paper), warning)
+  t.is((await officer.post(formOf(2), {...correction, removeScan: 'on'})).status, 303)
+  for (const edition of [1, 2]) t.is((await officer.get(`${paper}?edition=${edition}&as=scan`)).status, 404)
+})
+
+test('the signer’s changes survive the settlement of a gift, but are cleared when the ruling is signed again', async (t) => {
+  const {head, officer, governor} = await docketOffice(t)
+  const gift = {what1: 'ผ้าไหม', value1: '4,000', giver: 'ร้านโขงทอง', giverIs: 'other', occasion: 'ปีใหม่'}
+  const path = (await head.post('/integrity/gifts/new', {...gift, receivedOn: '1/1/2570'})).location ?? ''
+  const ruling = {ruling: 'returned', decidedByName: governor.name, decidedOn: '15/1/2570', version: '1'}
+  t.is(
+    (await officer.upload(`${path}/paper-decision`, {...ruling, letter: 'มห 9', signerChanges}, original)).status,
+    303,
+  )
+  t.is(await submitWithReason(head, `${path}/settlement`, {outcome: 'returned'}), 303)
+  t.regex(await printedText(officer, `${path}/print`), warning)
+  for (const step of ['settlement', 'ruling']) t.is(await submitWithReason(officer, `${path}/mistake`, {step}), 303)
+  t.is(await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'}), 303)
+  t.notRegex(await printedText(officer, `${path}/print`), warning)
+})
+
+test('the memorandum of a letter introduces the draft and asks for the signature', async (t) => {
+  const {minor, officer} = await decidingOffice(t)
+  const {take, send, page} = await minor()
+  await take('penalty-ordered', salaryDeductionInput)
+  await send('reported-up', {to: 'ministry-subcommittee'})
+  const [{decision}] = (await page(officer)).waiting
+  t.regex(await printedText(officer, `${decision}/print`), /ขอเสนอร่างหนังสือ.*จบข้อความของร่างหนังสือ.*หากเห็นชอบโปรดลงนาม/s)
+})

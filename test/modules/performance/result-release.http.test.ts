@@ -1,0 +1,140 @@
+import test from 'ava'
+import {formatCellAsText, writeWorkbook} from '#lib/sheets'
+import {roundsPath} from '#modules/salary/round/round.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {scoreAndReviewAppraisal, screeningCommittee} from '../../support/integrity/screening.ts'
+import {
+  appraisalIndicatorInput,
+  appraisalOffice,
+  loadOfficialAppraisal,
+  openRound,
+  postWithCurrentVersion,
+  uniformLevelsInput,
+} from '../../support/performance/appraisals.ts'
+import {readPageModel, submitWithOverrides} from '../../support/salary/salary.ts'
+
+test('a partly released round shows how many officials were notified, and a screening committee can still be assigned', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr, official, colleague, head, otherHead} = office
+  const round = await openRound(t, office)
+  const {committeeId} = await screeningCommittee(t, office)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.is((await hr.getJson(round)).json().status.label, 'แจ้งผลแล้ว 1 จาก 4 คน')
+  const labels = async () => {
+    const {items} = (await official.client.getJson('/appraisal?year=2570')).json()
+    return items.map(({badge}: {badge: {label: string}}) => badge.label)
+  }
+  t.deepEqual(await labels(), ['แจ้งผลแล้วบางส่วน'])
+  await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
+
+  await deps.db
+    .updateTable('appraisal')
+    .set({state: 'reviewed', score: 8000, grade: 'ดีมาก'})
+    .where('officialId', 'in', [colleague.id, head.id, otherHead.id])
+    .execute()
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.deepEqual(await labels(), ['แจ้งผลแล้ว'])
+  t.is((await hr.post(`${round}/screening`, {committeeId, version: '1'})).status, 409, 'everybody knows his result')
+})
+
+test('results that are ready for release appear on HR’s home page, with a link to their round', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official, clerk} = office
+  const round = await openRound(t, office)
+  const tile = async (client: typeof hr) =>
+    (await client.get('/')).text.match(/href="([^"]+)"(?:(?!href=)[\s\S])*?แจ้งผลการประเมิน/)?.[1]
+  t.is(await tile(hr), undefined, 'nobody is scored')
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  t.is(await tile(hr), round)
+  t.is(await tile(clerk), undefined)
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.is(await tile(hr), undefined)
+})
+
+test('a scored appraisal links the appraiser to the next official who awaits a score', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, head, official, colleague} = office
+  await openRound(t, office)
+  const first = await loadOfficialAppraisal(deps, official.id)
+  const second = await loadOfficialAppraisal(deps, colleague.id)
+  const following = async (path: string) => (await head.client.getJson(path)).json().following
+  for (const {share} of [first, second])
+    await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  t.is(await following(first.address), null, 'he waits for his score himself')
+  await postWithCurrentVersion(t, head.client, `${first.share()}/scores`, uniformLevelsInput('4'))
+  t.deepEqual(await following(first.address), {name: 'นายมานะ อดทน', href: second.share()})
+  t.deepEqual(await following(first.share()), await following(first.address))
+  t.is((await official.client.getJson(first.address)).json().following, null, 'he assesses nobody')
+  await postWithCurrentVersion(t, head.client, `${second.share()}/scores`, uniformLevelsInput('4'))
+  t.is(await following(second.address), null, 'nobody is left')
+})
+
+test('a round with released results links to the salary round, and its salary annex can still be downloaded at its URL', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr, head, official} = office
+  const round = await openRound(t, office)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  const path = `${round}/salary-annex.xlsx`
+  t.is((await hr.get(path)).status, 409, 'nobody is told yet')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.is((await head.client.get(path)).status, 403)
+  const offered = (await hr.getJson(round)).json().follow.map(({href}: {href: string}) => href)
+  t.true(offered.includes(roundsPath))
+  t.false(offered.includes(path))
+  await deps.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
+  const answer = await fetch(hr.url + path, {headers: {cookie: hr.cookie ?? ''}})
+  const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
+  const [headings = [], person = []] = rows.map(({cells}) => cells.map((cell) => formatCellAsText(cell)))
+  t.deepEqual([person[0], ...person.slice(3, 6), rows.length], ['นายวีระ ขยันยิ่ง', '80', 'ดีมาก', '25470', 2])
+  const filled = await writeWorkbook({sheet: 'บัญชี', headings, rows: [[...person.slice(0, 6), 26_100]]})
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', {
+    kind: 'salary',
+    subject: 'เลื่อนเงินเดือน',
+    effectiveOn: '1/4/2570',
+  })
+  const annex = await hr.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes: filled})
+  await postAcceptedForm(t, hr, `${annex.location}/application`)
+  const lines = await deps.db.selectFrom('personnelOrderLine').select(['officialId', 'toSalary']).execute()
+  t.deepEqual(lines, [{officialId: official.id, toSalary: 2_610_000}])
+})
+
+test('creating the appraisal forms is the primary button of an announced round, and a secondary button afterwards', async (t) => {
+  const office = await appraisalOffice(t)
+  const round = await openRound(t, office)
+  const buttonOf = async (text: string) =>
+    (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${text}`))?.[1]
+  t.is(await buttonOf('ปรับตามทะเบียน'), 'btn')
+  await office.deps.db
+    .updateTable('appraisalRound')
+    .set({state: 'announced'})
+    .where('openedAt', 'is not', null)
+    .execute()
+  t.is(await buttonOf('จัดทำแบบประเมิน'), 'btn btn-primary')
+})
+
+test('results announced on time but released in Mukda a week later meet the deadline once HR corrects the release date', async (t) => {
+  const office = await appraisalOffice(t, {today: '2027-06-06'})
+  const {deps, hr, official} = office
+  const round = await openRound(t, office)
+  const path = `${round}/release-date`
+  const result = async () => (await checkAndListRuleResults(office, 'civil-service/appraisal-round-held'))[0]
+  const correctTo = async (toldOn: string) =>
+    (await submitWithOverrides(hr, path, {toldOn, reason: 'แจ้งด้วยกระดาษ'})).status
+  t.is((await hr.get(path)).status, 409)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  const late = await result()
+  t.is(late?.state, 'late')
+  t.is((await readPageModel(hr, `/compliance/results/${late?.id}`)).mend.href, path)
+  t.deepEqual(
+    [await correctTo('30/3/2570'), await correctTo('7/6/2570'), await correctTo('30/5/2570')],
+    [422, 422, 303],
+  )
+  t.is((await result())?.state, 'met')
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.toldOn, '2027-05-30')
+  await postAcceptedForm(t, hr, `${round}/honours`, {publishedOn: '1/6/2570', number: '30/2570', version: '0'})
+  t.deepEqual([await correctTo('2/6/2570'), await correctTo('1/6/2570')], [422, 303])
+})

@@ -1,0 +1,104 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {probationEvaluationPath, probationRule} from '#modules/personnel/probation/probation.ts'
+import {createLinkedForm} from '../../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
+import {serve} from '../../../support/app.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {person} from '../../../support/people.ts'
+import {officeWithFile} from '../../../support/personnel/probation.ts'
+
+const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
+const leaving = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '2027-01-15'}
+const states = async (deps: Deps, rule = probationRule) =>
+  (await checkAndListRuleResults({deps}, rule, {full: true})).map(({state}) => state)
+
+test('a late evaluation stays late after probation and service end, until its date is corrected', async (t) => {
+  const {deps, evaluate, pass, change} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-02')
+  t.deepEqual(await states(deps), ['late', 'due'])
+  await pass('2027-01-15')
+  t.deepEqual(await states(deps), ['late', 'met'])
+  await change(leaving)
+  t.deepEqual(await states(deps), ['late', 'met'])
+  await evaluate('2026-12-01', {evaluation: '2026-06-01/2', reason: 'พิมพ์ผิด'})
+  t.deepEqual(await states(deps), [])
+})
+
+test('after the last probation evaluation, HR has a task to draft the result order until that order exists', async (t) => {
+  const {deps, id, pass} = await officeWithFile(t, {onProbationSince: '2026-07-20', probationEvaluations: '1'})
+  const {id: unitId} = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('parentId', 'is', null)
+    .executeTakeFirstOrThrow()
+  const hr = (await serve(t, deps, {countsTasks: true})).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const offer = /ร่างคำสั่งผลการทดลองปฏิบัติหน้าที่ราชการ/
+  t.notRegex((await hr.get('/')).text, offer)
+  await createLinkedForm(t, hr, probationEvaluationPath(id)).send({evaluatedOn: '2027-01-15'})
+  const {text} = await hr.as(`${hr.cookie}; mukda_saved=yes`).get(`/personnel/officials/${id}`)
+  t.regex(text, /class="next-task" href="\/personnel\/officials\/probations\?tab/)
+  t.regex((await hr.get('/')).text, offer)
+  await pass('2027-01-15')
+  t.notRegex((await hr.get('/')).text, offer)
+})
+
+test('a dated evaluation is checked against the corrected probation start, and survives clearing the probation fields', async (t) => {
+  const {deps, evaluate, change} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-20')
+  await change({onProbationSince: '2026-06-10'})
+  await change({onProbationSince: '', probationEvaluations: ''})
+  t.like(await checkAndListRuleResults({deps}, probationRule), [{state: 'late', dueOn: '2026-12-10'}])
+})
+
+test('an undated evaluation recorded after the deadline is undecided until its date is entered on the linked form', async (t) => {
+  const {deps, owner} = await officeWithFile(t, {...overdue, probationEvaluations: '2'})
+  const result = (await checkAndListRuleResults({deps}, probationRule)).find(({state}) => state === 'undecided')
+  const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
+  t.deepEqual(await htmlProblems((await owner.get(mend.href)).text), [])
+  await createLinkedForm(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
+  t.deepEqual(await states(deps), ['met', 'due'])
+})
+
+test('an undated evaluation recorded before the deadline stays met after later changes', async (t) => {
+  const {deps, pass} = await officeWithFile(t, {onProbationSince: '2026-07-15', probationEvaluations: '2'})
+  setToday(deps, '2027-02-01')
+  await pass('2027-02-01')
+  t.deepEqual(await states(deps), ['met', 'met'])
+})
+
+test('leaving the service keeps the breaches that had arisen, and creates none', async (t) => {
+  for (const [onProbationSince, absentSince, expected] of [
+    ['2026-06-01', '2026-12-01', ['past']],
+    ['2026-08-01', '2027-01-10', []],
+  ] as const) {
+    const {deps} = await officeWithFile(t, {onProbationSince, absentSince, absenceExcused: 'no', ...leaving})
+    setToday(deps, '2027-12-01')
+    t.deepEqual(await states(deps), [...expected])
+    t.deepEqual(await states(deps, 'civil-service/absence-over-15-days'), [...expected])
+  }
+})
+
+test('invalid evaluation dates and corrections without a reason are rejected, and removing an evaluation makes it outstanding again', async (t) => {
+  const {deps, owner, id, as, evaluate} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-01')
+  const version = String((await owner.getJson(probationEvaluationPath(id))).json().form.version)
+  for (const [number, evaluatedOn, field] of [
+    [1, '2026-05-31', 'evaluatedOn'],
+    [1, '2026-12-02', 'evaluatedOn'],
+    [3, '2027-01-16', 'evaluatedOn'],
+    [3, '', 'evaluatedOn'],
+    [4, '2027-01-10', 'evaluation'],
+    [2, '2026-11-30', 'reason'],
+  ] as const) {
+    const {text} = await owner.post(probationEvaluationPath(id), {
+      evaluation: `2026-06-01/${number}`,
+      evaluatedOn,
+      version,
+    })
+    t.true(text.includes(`href="#f-${field}"`), `${number} ${evaluatedOn}`)
+  }
+  t.is((await (await as({roles: ['unit-head']})).get(probationEvaluationPath(id))).status, 403)
+  await evaluate('', {evaluation: '2026-06-01/2', remove: 'yes', reason: 'ผิดคน'})
+  t.deepEqual(await states(deps), ['open'])
+})

@@ -1,0 +1,203 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {runJobs} from '#services/jobs'
+import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
+import {serve, testDeps} from '../../../support/app.ts'
+import {parseSheet} from '../../../support/formats/sheet.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {person} from '../../../support/people.ts'
+import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/personnel/province.ts'
+import {countQueries} from '../../../support/queries.ts'
+
+const path = '/personnel/officials/probations'
+const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
+
+async function house(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {id, units} = await insertExampleUnits(deps)
+  const provinceId = units[0]?.provinceId ?? ''
+  const served = await serve(t, deps)
+  const as = async (role: Role, unitId = provinceId) => {
+    const {cookie} = await person(deps, {roles: [role], unitId})
+    return {cookie, client: served.as(cookie)}
+  }
+  let number = 0
+  const begun = async (firstName: string, since: string, made = 0, more: Fields = {}, unit = treasuryOfficeName) => {
+    number += 1
+    const official = await insertOfficialFromForm(deps, number, id(unit), {firstName, ...more})
+    const probation = {onProbationSince: since, probationEvaluations: made}
+    await deps.db.updateTable('official').set(probation).where('id', '=', official.id).execute()
+    return official
+  }
+  return {deps, id, as, begun, hr: (await as('hr-head')).client}
+}
+
+type Item = {
+  name: string
+  part: string | null
+  badge: {label: string}
+  results: {href: string}[]
+  order: {href: string} | null
+}
+const names = (page: {items: Item[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
+
+test('evaluations are due after 3 and 6 months, 9 when extended; the last day is still in time', async (t) => {
+  const {hr, deps, begun} = await house(t)
+  await begun('พอดี', '2026-10-15')
+  await begun('เกินวัน', '2026-10-14')
+  await begun('ครั้งสอง', '2026-08-15', 1)
+  const {id} = await begun('ขยาย', '2026-05-15', 2)
+  await deps.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
+  await begun('ครบ', '2026-07-01', 2)
+  await begun('ลูกจ้าง', '2026-07-01', 0, {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''})
+  const {items, total} = (await hr.getJson(path)).json()
+  t.is(total, 5)
+  t.deepEqual(
+    items.map(({name, part, badge}: Item) => [name.replace('นาย', '').split(' ')[0], part, badge.label]),
+    [
+      ['เกินวัน', 'เกินกำหนดประเมิน', 'เกินกำหนด 1 วัน'],
+      ['พอดี', 'ต้องประเมินภายในเดือนมกราคม 2570', 'ครบกำหนดวันนี้'],
+      ['ขยาย', 'ต้องประเมินภายในเดือนกุมภาพันธ์ 2570', 'เหลือ 31 วัน'],
+      ['ครั้งสอง', null, 'เหลือ 31 วัน'],
+      ['ครบ', 'ประเมินครบ รอคำสั่ง', 'รอคำสั่งผลการทดลองปฏิบัติหน้าที่ราชการ'],
+    ],
+  )
+  t.deepEqual(names((await hr.getJson(`${path}?tab=overdue`)).json()), ['เกินวัน'])
+  const {text} = await hr.get(path)
+  t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
+  t.deepEqual(await htmlProblems(text), [])
+})
+
+test('the Today page lists a few overdue evaluations by name, shows a count for more, and hides them from users who cannot draft orders', async (t) => {
+  const {hr, as, begun} = await house(t)
+  const first = async (client = hr) =>
+    (await client.getJson('/'))
+      .json()
+      .first.rows.map(({note, count, when, href}: Fields) => [count ?? note, when, href])
+  const {id} = await begun('เกินวัน', '2026-10-14')
+  await begun('พอดี', '2026-10-15')
+  const [[name, ...rest], ...others] = await first()
+  t.regex(name, /เกินวัน/)
+  t.deepEqual([rest, others], [['เกินกำหนด 1 วัน', `/personnel/officials/${id}`], []])
+  t.deepEqual(await first((await as('governor')).client), [])
+  for (const day of ['11', '12', '13']) await begun('นาน', `2026-10-${day}`)
+  t.deepEqual(await first(), [['4', 'เกินกำหนด 4 วัน', `${path}?tab=overdue`]])
+})
+
+test('each probation extension needs its own evaluation, and a probation with no final decision becomes a breach', async (t) => {
+  const {hr, deps, begun} = await house(t)
+  const {id} = await begun('ขยาย', '2026-03-15', 2)
+  const after = async (stage: string, typed: Fields) => {
+    t.is((await postOfficialCorrection(hr, id, typed)).status, 303)
+    await runJobs(deps)
+    const results = await checkAndListRuleResults({deps}, 'civil-service/probation-evaluated')
+    const outcome = results.find((result) => result.occurrence === `1-${stage}`)?.outcome
+    const [{last}] = (await hr.getJson(path)).json().items
+    return [outcome, last.dueOn, last.done]
+  }
+  t.deepEqual(await after('extension', {probationExtended: 'yes'}), ['breached', '2026-12-15', false])
+  t.deepEqual(await after('extension', {probationEvaluations: '3'}), ['undecided', '2026-12-15', true])
+  t.deepEqual(await after('second-extension', {probationExtendedAgain: 'yes'}), ['due', '2027-03-15', false])
+  t.regex((await hr.get(`/personnel/officials/${id}`)).text, /ขยายเวลาแล้ว 2 ครั้ง/)
+  t.deepEqual(await after('second-extension', {probationEvaluations: '4'}), ['met', '2027-03-15', true])
+  t.deepEqual(await after('result', {onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
+  const refused = await postOfficialCorrection(hr, id, {probationExtended: ''})
+  t.is(refused.status, 422)
+  t.regex(refused.text, /href="#f-probationExtendedAgain"/)
+})
+
+test('an office-defined probation length changes the due date in the probation calendar', async (t) => {
+  const {hr, begun} = await house(t)
+  await begun('ช้า', '2027-01-15')
+  t.is((await hr.getJson(path)).json().items[0].last.dueOn, '2027-07-15')
+  const rule = '/compliance/rules/civil-service/probation-evaluated/parameters/months'
+  const payload = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
+  t.is(payload.status, 303)
+  const [item] = (await hr.getJson(path)).json().items
+  t.is(item.last.dueOn, '2027-05-15')
+})
+
+test('the probation calendar shows counts per unit and can be filtered by unit, and its export matches the filter', async (t) => {
+  const {id, as, begun} = await house(t)
+  await begun('คลัง', '2026-10-01')
+  await begun('แรงงาน', '2026-12-01', 0, {}, labour)
+  const {client, cookie} = await as('hr-officer')
+  const {units} = (await client.getJson(path)).json()
+  t.deepEqual(
+    units.map(({name, people, overdue}: {name: string; people: number; overdue: number}) => [name, people, overdue]),
+    [
+      [treasuryOfficeName, 1, 1],
+      [labour, 1, 0],
+    ],
+  )
+  const narrowed = `${path}?unit=${id(labour)}`
+  t.deepEqual(names((await client.getJson(narrowed)).json()), ['แรงงาน'])
+  const file = await fetch(`${client.url}${path}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
+  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
+  t.is(rows.length, 2)
+  t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
+})
+
+test('the calendar starts a pre-filled result order for a fully evaluated official, who leaves the calendar on passing', async (t) => {
+  const {deps, hr, begun} = await house(t)
+  const official = await begun('ครบ', '2026-07-01', 2)
+  const [item] = (await hr.getJson(path)).json().items
+  const start: string = item.results[0].href
+  const form = (await hr.getJson(start)).json()
+  t.regex(form.form.fields.subject.value, /นายครบ ใจดี/)
+  t.deepEqual(form.hidden, [{name: 'official', value: official.id}])
+  const typed = {kind: 'probation-passed', subject: 'พ้นการทดลอง', effectiveOn: '15/1/2570', official: official.id}
+  const {location} = await hr.post('/personnel/orders', typed)
+  t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')
+  const [waiting] = (await hr.getJson(path)).json().items
+  t.is(waiting.order.href, location)
+  t.deepEqual(waiting.results, [])
+  const paper = {issuer: 'กรมบัญชีกลาง', number: '1', numberYear: '2570', orderedOn: '10/1/2570'}
+  const signed = {signedByName: 'นายก', signedByPost: 'อธิบดี'}
+  const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
+  await hr.post(`${recorded.location}/enforcement`, {version: '1'})
+  await runJobs(deps)
+  t.deepEqual(names((await hr.getJson(path)).json()), [])
+})
+
+test('starting an order that needs more details for an official opens the line form with that official selected', async (t) => {
+  const {hr, begun} = await house(t)
+  const official = await begun('ย้าย', '2026-07-01')
+  const head = {kind: 'relocate', subject: 'ย้าย', effectiveOn: '1/2/2570', official: official.id}
+  const {location} = await hr.post('/personnel/orders', head)
+  t.regex(location ?? '', /\/lines\/new\?official=/)
+  const {form} = (await hr.getJson(location ?? '')).json()
+  t.true('toUnitId' in form.fields && !('untilOn' in form.fields), 'only what such an order says')
+  t.deepEqual(
+    form.fields.officialId.options.map(({value, selected}: {value: string; selected: boolean}) => [value, selected]),
+    [[official.id, true]],
+  )
+})
+
+test('the probation calendar hides officials whose probation the reader may not see', async (t) => {
+  const {as, begun, id} = await house(t)
+  await begun('คลัง', '2026-10-01')
+  t.deepEqual(names((await (await as('auditor')).client.getJson(path)).json()), [])
+  t.deepEqual(names((await (await as('unit-head', id(treasuryOfficeName))).client.getJson(path)).json()), [])
+  const governor = (await as('governor')).client
+  t.deepEqual(names((await governor.getJson(path)).json()), ['คลัง'])
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
+})
+
+test('the probation calendar runs the same number of queries however many officials it lists', async (t) => {
+  const {hr, deps, begun} = await house(t)
+  await begun('หนึ่ง', '2026-10-01')
+  const queries = countQueries(deps)
+  const asked = async () => {
+    queries.reset()
+    await hr.getJson(path)
+    return queries.count()
+  }
+  await asked()
+  const few = await asked()
+  for (const name of ['สอง', 'สาม', 'สี่']) await begun(name, '2026-11-01')
+  await asked()
+  t.is(await asked(), few)
+})

@@ -1,0 +1,195 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import type {Role} from '#core'
+import {retirementAge, retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {
+  listUpcomingRetirementYears,
+  retirementDateRange,
+  retirementFiscalYear,
+} from '#modules/personnel/retirement/retirement-filter.ts'
+import {addDays} from '#thai'
+import {serve, testDeps} from '../../../support/app.ts'
+import {quick} from '../../../support/marks.ts'
+import {person} from '../../../support/people.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {seededUnits} from '../../../support/personnel/units.ts'
+import {countQueries} from '../../../support/queries.ts'
+
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const province = 'จังหวัดมุกดาหาร'
+
+async function register(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const born = async (birthDate: string, more = {}) =>
+    insertTestOfficial(deps, named(treasury).id, {birthDate, ...more})
+  const ids = {
+    first: await born('1967-10-01', {firstName: 'หนึ่ง'}),
+    second: await born('1967-10-02', {firstName: 'สอง'}),
+    gone: await born('1967-01-01', {firstName: 'สาม', status: 'พ้นจากราชการ'}),
+  }
+  const client = await serve(t, deps)
+  const sign = async (roles: Role[], officialId: string | null = null) =>
+    client.as((await person(deps, {roles, unitId: roles.length > 0 ? named(province).id : null, officialId})).cookie)
+  return {deps, sign, ids, treasuryId: named(treasury).id}
+}
+
+const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
+
+quick(test)('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
+  const {from, until} = retirementDateRange(2570)
+  const within = (day: string) => day >= from && day < until
+  t.true(within(retirementDay('1967-10-01', retirementAge)))
+  t.true(within(retirementDay('1966-10-02', retirementAge)))
+  t.false(within(retirementDay('1967-10-02', retirementAge)))
+  t.false(within(retirementDay('1966-10-01', retirementAge)))
+  t.deepEqual(listUpcomingRetirementYears('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
+})
+
+test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
+  const {sign} = await register(t)
+  const head = await sign(['hr-head'])
+  const first = (await head.getJson('/personnel/officials/retirements?to=2570')).json()
+  t.deepEqual(names(first), ['นายหนึ่ง ใจดี'])
+  t.is(first.items[0].retiresOn, '2027-10-01')
+  t.is(first.total, 1)
+  const second = (await head.getJson('/personnel/officials/retirements?from=2571&to=2571')).json()
+  t.deepEqual(names(second), ['นายสอง ใจดี'])
+  t.is((await head.get('/personnel/officials/retirements?from=2571&to=2571')).status, 200)
+})
+
+test('the retirement list hides officials whose retirement date the reader may not see', async (t) => {
+  const {sign, ids} = await register(t)
+  for (const role of ['auditor', 'unit-head'] as const) {
+    const reader = await sign([role])
+    t.deepEqual(names((await reader.getJson('/personnel/officials/retirements')).json()), [], role)
+  }
+  const own = await sign(['auditor'], ids.first)
+  t.deepEqual(names((await own.getJson('/personnel/officials/retirements')).json()), ['นายหนึ่ง ใจดี'])
+  const governor = await sign(['governor'])
+  t.is((await governor.getJson('/personnel/officials/retirements?to=2570')).json().total, 1)
+})
+
+test('the home page JSON links HR to this year’s retirements, and each official to their own file', async (t) => {
+  const {sign, ids} = await register(t)
+  const tiles = async (client: Awaited<ReturnType<typeof sign>>) => {
+    const {text} = await client.getJson('/')
+    return ['/personnel/officials/retirements?to=2570', '/personnel/officials/own'].map((href) =>
+      text.includes(`"href":"${href}"`),
+    )
+  }
+  t.deepEqual(await tiles(await sign(['hr-head'])), [true, false])
+  t.deepEqual(await tiles(await sign([], ids.second)), [false, true])
+  const own = await sign([], ids.first)
+  t.is((await own.get('/personnel/officials/own')).location, `/personnel/officials/${ids.first}`)
+  t.is((await (await sign(['hr-head'])).get('/personnel/officials/own')).status, 404)
+})
+
+test('the retirement chart shows ten years by staff category, level or unit, and links each year to its names', async (t) => {
+  const {sign} = await register(t)
+  const head = await sign(['hr-head'])
+  const page = (await head.getJson('/personnel/officials/retirements')).json()
+  t.is(page.chart.years.length, 10)
+  t.deepEqual(
+    page.chart.years.slice(0, 3).map(({year, count}: {year: number; count: number}) => [year, count]),
+    [
+      [2570, 1],
+      [2571, 1],
+      [2572, 0],
+    ],
+  )
+  t.is(page.total, 2)
+  const one = (await head.getJson(page.chart.years[1].href)).json()
+  t.deepEqual(names(one), ['นายสอง ใจดี'])
+  t.is(one.chart.total, 2, 'the chart keeps all ten years')
+  for (const by of ['kind', 'rank', 'unit'])
+    t.deepEqual((await head.getJson(`/personnel/officials/retirements?by=${by}`)).json().chart.rows.length, 1, by)
+  t.is((await head.getJson('/personnel/officials/retirements?from=2580&to=2500&unit=x')).json().total, 0)
+})
+
+test('filters apply equally to the list, chart, printout and export, and only registrars can export', async (t) => {
+  const {sign, deps} = await register(t)
+  const head = await sign(['hr-head'])
+  const path = '/personnel/officials/retirements'
+  const asked = new URLSearchParams({kind: 'ลูกจ้างประจำ'})
+  const none = (await head.getJson(`${path}?${asked}`)).json()
+  t.is(none.total, 0)
+  t.is(none.chart.total, 0)
+  t.is(none.empty.action.href, path)
+  t.regex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายสอง ใจดี/)
+  t.notRegex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายหนึ่ง ใจดี/)
+  t.is((await head.get(`${path}/export.xlsx?to=2570`)).status, 200)
+  const told = await deps.db
+    .selectFrom('event')
+    .select('type')
+    .where('type', '=', 'personnel.official.exported')
+    .execute()
+  t.is(told.length, 1)
+  const governor = await sign(['governor'])
+  t.is((await governor.getJson(path)).json().export, null)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
+  t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
+})
+
+quick(test)(
+  'officials born on or before 1 October retire with that year’s fiscal year, and those born later with the next',
+  (t) => {
+    fc.assert(
+      fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
+        const birthDate = addDays('1950-01-01', days)
+        const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
+        const early = month < 10 || (month === 10 && day === 1)
+        // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
+        // years.
+        return retirementFiscalYear(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+      }),
+    )
+    t.is(retirementDay('1967-10-01', retirementAge), '2027-10-01')
+    t.is(retirementDay('1967-10-02', retirementAge), '2028-10-01')
+  },
+)
+
+test('the retirement list runs the same number of queries however many officials retire', async (t) => {
+  const {sign, deps, treasuryId} = await register(t)
+  const head = await sign(['hr-head'])
+  const asked = async () => {
+    queries.reset()
+    await head.getJson('/personnel/officials/retirements')
+    return queries.count()
+  }
+  const queries = countQueries(deps)
+  await asked()
+  const few = await asked()
+  for (let each = 0; each < 5; each += 1)
+    await insertTestOfficial(deps, treasuryId, {birthDate: '1968-03-01', firstName: `คน${each}`})
+  await asked()
+  t.is(await asked(), few)
+})
+
+test('a fiscal year’s retirement notice names everyone who retires at its end, and cites the law only for civil servants', async (t) => {
+  const {deps, sign, treasuryId} = await register(t)
+  await insertTestOfficial(deps, treasuryId, {
+    firstName: 'สี่',
+    birthDate: '1967-05-01',
+    personnelType: 'ลูกจ้างประจำ',
+    positionType: null,
+    positionLevel: null,
+  })
+  const notice = '/personnel/officials/retirements/notice'
+  const head = await sign(['hr-head'])
+  t.true((await head.get('/personnel/officials/retirements?from=2571&to=2571')).text.includes(notice))
+  const {text, items, subject} = (await head.getJson(`${notice}?year=2570`)).json()
+  t.deepEqual(names({items}).sort(), ['นายสี่ ใจดี', 'นายหนึ่ง ใจดี'])
+  t.regex(subject, /เมื่อสิ้นปีงบประมาณ พ\.ศ\. 2570$/)
+  t.regex(text[0], /จำนวน 2 ราย/)
+  t.regex(text[1], /ข้าราชการ 1 ราย .*มาตรา 19/)
+  t.regex(text[2], /ตั้งแต่วันที่ 1 ตุลาคม พ\.ศ\. 2570 เป็นต้นไป/)
+  t.deepEqual(names((await head.getJson(`${notice}?year=2571`)).json()), ['นายสอง ใจดี'])
+  for (const year of ['2569', '2580', 'x']) {
+    const refused = await head.get(`${notice}?year=${year}`)
+    t.is(refused.status, 409)
+    t.true(refused.text.includes(`href="${notice}"`))
+  }
+  t.is((await head.get(`${notice}?year=2571&as=word`)).status, 200)
+  t.is((await (await sign(['governor'])).get(notice)).status, 404)
+})
