@@ -11,7 +11,7 @@ export type Source = {path: string; text: string; imports: Import[]}
 
 const statement = /^(?:import|export)\s+(type\s+)?(?:[^'"=]*?from\s+)?'([^']+)'/gm
 const augmentation = /^declare module '([^']+)'/gm
-const dynamic = /import\('([^']+)'\)/g
+const dynamic = /import\(\s*'([^']+)'\s*\)/g
 
 /** Converts a path to forward slashes, which the architecture rules use on Windows too. */
 const withSlashes = (path: string) => path.replaceAll(sep, '/')

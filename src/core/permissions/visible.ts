@@ -35,8 +35,8 @@ export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
 /**
- * A condition that the subquery `ids` has a row with this `id`. It uses `exists`, because with `in` SQLite would first
- * list all the IDs.
+ * A condition that the subquery `ids` has a row with this `id`. It uses `exists`, because with `in` the embedded database
+ * would first list all the IDs.
  */
 export const subqueryHasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
   sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`

@@ -11,8 +11,8 @@ import {slow} from '../../support/marks.ts'
 async function leasedToAnother(t: ExecutionContext) {
   const url = await emptyDatabaseUrl()
   const program = `import {openDatabase} from '#core/db/dialect.ts'
-    import {withLease} from '#core/db/migration-lease.ts'
-    await withLease(openDatabase(process.argv[1]), () => new Promise(() => console.log('leased')))`
+    import {withMigrationLease} from '#core/db/migration-lease.ts'
+    await withMigrationLease(openDatabase(process.argv[1]), () => new Promise(() => console.log('leased')))`
   const other = spawn(process.execPath, ['--input-type=module', '-e', program, url])
   await once(other.stdout, 'data')
   const db = openDatabase(url)

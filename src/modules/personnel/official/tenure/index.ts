@@ -16,4 +16,4 @@ export {
   rankManagerialPosition,
   type ServicePeriod,
   type Tenure,
-} from './service-periods.store.ts'
+} from './periods.store.ts'
