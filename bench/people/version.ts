@@ -1,7 +1,6 @@
 // Prepares and starts a version of Mukda with its test data: the working tree, or a commit. A commit's checkout and
 // data are cached for later runs.
 import {execFileSync, spawn} from 'node:child_process'
-import {hash} from 'node:crypto'
 import {once} from 'node:events'
 import * as fs from 'node:fs'
 import {tmpdir} from 'node:os'
@@ -20,31 +19,23 @@ import {addSimulatedUsers} from './office.ts'
 export type Version = {name: string; tree: string; office: string}
 
 const root = join(import.meta.dirname, '..', '..')
-const sharedBenchFiles = [
-  'copy-rows.ts',
-  'people/prepare.ts',
-  'people/server.ts',
-  'people/office.ts',
-  'people/person.ts',
-]
 
 const urlIn = (folder: string) => `sqlite:${join(folder, 'mukda.db')}`
 
 const prepare = (cwd: string, ...args: string[]) =>
   execFileSync(process.execPath, ['--import=./src/quick-start.js', 'bench/people/prepare.ts', ...args], {cwd})
 
+/** Prepares a commit with its own copy of `bench/people`, because those files import that commit's internal names. */
 export function committedVersion(name: string, officials: string): Version {
   const commit = git(root, 'rev-parse', '--verify', '--end-of-options', `${name}^{commit}`).trim()
-  const sources = sharedBenchFiles.map((file) => fs.readFileSync(join(root, 'bench', file), 'utf8'))
   const tree = join(tmpdir(), 'mukda-people', commit)
-  const office = join(tree, `office-${officials}-${hash('md5', sources.join())}`)
+  const office = join(tree, `office-${officials}`)
   if (!fs.existsSync(join(tree, 'node_modules'))) {
     fs.mkdirSync(tree, {recursive: true, mode: 0o700})
     git(root, 'archive', '--output', join(tree, 'source.tar'), commit)
     execFileSync('tar', ['-xf', 'source.tar'], {cwd: tree})
     execFileSync('npm', ['ci'], {cwd: tree})
   }
-  for (const file of sharedBenchFiles) fs.cpSync(join(root, 'bench', file), join(tree, 'bench', file))
   if (!fs.existsSync(office)) {
     const unfinished = fs.mkdtempSync(`${office}-`)
     prepare(tree, urlIn(unfinished), unfinished, officials)

@@ -15,7 +15,7 @@ import {slow} from '../support/marks.ts'
 const example = `
 import {existsSync} from 'node:fs'
 import {seedProvince} from './province.ts'
-export {giveAddresses} from './mail.ts'
+export {seedEmailAddresses} from './mail.ts'
 export async function writeExample(deps, onStep) {
   onStep('province', 1, 1)
   while (existsSync('hold'));

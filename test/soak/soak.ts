@@ -54,9 +54,9 @@ async function programOn(env: NodeJS.ProcessEnv, say: Say) {
 type Program = Awaited<ReturnType<typeof programOn>>
 
 function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: number) => Promise<unknown>][] {
-  async function freeze(it: ReturnType<typeof createKillableProcess> | undefined, leastMs: number, mostMs: number) {
+  async function freeze(it: ReturnType<typeof createKillableProcess> | undefined, minMs: number, maxMs: number) {
     it?.freeze()
-    await pause(leastMs + Math.random() * (mostMs - leastMs))
+    await pause(minMs + Math.random() * (maxMs - minMs))
     it?.thaw()
   }
   return [

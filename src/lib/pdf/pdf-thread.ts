@@ -4,8 +4,8 @@ import {pdfLimits} from './book.ts'
 export const pdfWorkerUrl = new URL('./pdf.worker.ts', import.meta.url)
 
 export const pdfWorkerLimits = {
-  mostSilentMs: pdfLimits.secondsEach * 1000,
-  mostMb: pdfLimits.heapMb,
-  mostBufferMb: pdfLimits.bufferMb,
+  maxSilentMs: pdfLimits.secondsEach * 1000,
+  maxMb: pdfLimits.heapMb,
+  maxBufferMb: pdfLimits.bufferMb,
   idleMs: 30_000,
 }

@@ -9,13 +9,13 @@ type Task = {bytes: Uint8Array; most: SheetLimits}
 type Piece = Omit<Sheet, 'rows'> | Row[]
 
 /** Runs a worker module that calls `serveSheetParser`, and collects the sheets that it sends. */
-export async function parseSheetsInWorker(module: URL, task: Task, mostMs?: number): Promise<Sheet[]> {
+export async function parseSheetsInWorker(module: URL, task: Task, maxMs?: number): Promise<Sheet[]> {
   const sheets: (Omit<Sheet, 'rows'> & {rows: Row[]})[] = []
   const take = (piece: Piece) => {
     if (Array.isArray(piece)) sheets.at(-1)?.rows.push(...piece)
     else sheets.push({...piece, rows: []})
   }
-  await runInWorker(module, task, take, {mostMs})
+  await runInWorker(module, task, take, {maxMs})
   return sheets
 }
 

@@ -7,12 +7,12 @@ import {sheetLimits} from './limits.ts'
 type WorkerMessage<Piece, Result> = {piece: Piece} | {result: Result} | {refused: {kind: RefusalKind; told: Message}}
 
 type WorkerLimits = {
-  mostMs?: number | undefined
+  maxMs?: number | undefined
   /** The maximum time allowed between two messages from the worker. */
-  mostSilentMs?: number
-  mostMb?: number
-  /** The memory limit for buffers, which are outside the heap that `mostMb` limits. */
-  mostBufferMb?: number
+  maxSilentMs?: number
+  maxMb?: number
+  /** The memory limit for buffers, which are outside the heap that `maxMb` limits. */
+  maxBufferMb?: number
   /** How long to keep the thread alive for another task of the same module, which then avoids the start-up cost. */
   idleMs?: number
   /** Input buffers that are transferred to the thread instead of being copied. */
@@ -42,18 +42,18 @@ function run<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void,
-  {mostMs, mostSilentMs, mostMb = sheetLimits.workerMemoryMb, mostBufferMb, idleMs, handed = []}: WorkerLimits,
+  {maxMs, maxSilentMs, maxMb = sheetLimits.workerMemoryMb, maxBufferMb, idleMs, handed = []}: WorkerLimits,
 ): Promise<Result> {
   const waiting = takeIdle(module)
   waiting?.postMessage(input, handed)
-  const resourceLimits = {maxOldGenerationSizeMb: mostMb, maxYoungGenerationSizeMb: 12}
+  const resourceLimits = {maxOldGenerationSizeMb: maxMb, maxYoungGenerationSizeMb: 12}
   const worker = waiting ?? new Worker(module, {workerData: input, transferList: handed, resourceLimits})
   let hasAnswered = false
   const {promise, resolve, reject} = Promise.withResolvers<Result>()
   const giveUp = () => reject(outOfMemory())
-  const timer = mostMs === undefined ? undefined : setTimeout(giveUp, mostMs)
-  const silence = mostSilentMs === undefined ? undefined : setTimeout(giveUp, mostSilentMs)
-  const watch = mostBufferMb === undefined ? undefined : watchBuffers(worker, mostBufferMb, giveUp)
+  const timer = maxMs === undefined ? undefined : setTimeout(giveUp, maxMs)
+  const silence = maxSilentMs === undefined ? undefined : setTimeout(giveUp, maxSilentMs)
+  const watch = maxBufferMb === undefined ? undefined : watchBuffers(worker, maxBufferMb, giveUp)
   worker.on('message', (answer: WorkerMessage<Piece, Result>) => {
     silence?.refresh()
     if ('piece' in answer) onPiece(answer.piece)
@@ -98,10 +98,10 @@ function takeIdle(module: URL | null): Worker | null {
  * Polls a worker's buffer memory and calls `onTooMuch` above the limit. The statistics are available while the thread
  * is busy, but not after it has ended.
  */
-const watchBuffers = (worker: Worker, mostMb: number, onTooMuch: () => void) =>
+const watchBuffers = (worker: Worker, maxMb: number, onTooMuch: () => void) =>
   setInterval(async () => {
     const used = await worker.getHeapStatistics().catch(() => null)
-    if (used && used.external_memory > mostMb * 1024 * 1024) onTooMuch()
+    if (used && used.external_memory > maxMb * 1024 * 1024) onTooMuch()
   }, 100)
 
 const isOutOfMemory = (error: NodeJS.ErrnoException) => error.code === 'ERR_WORKER_OUT_OF_MEMORY'

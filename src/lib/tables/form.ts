@@ -158,7 +158,7 @@ export type TableForm<F extends string = string> = {
   columns: readonly Column<F>[]
   layouts?: readonly KnownLayout<F>[]
   target?: ImportTarget
-  mostRows?: number
+  maxRows?: number
   /** Set if the rows are people. A row with a position but no person is then a vacancy, not an error. */
   people?: boolean
   /** A person may have several rows, of which only the first has the name. */

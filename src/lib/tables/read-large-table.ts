@@ -37,7 +37,7 @@ export function readLargeTable<F extends string>(
     collectColumnCells(rowsOf(part), places),
   )
   const marks = createRowWarningTracker()
-  const {mostRows = end} = form
+  const {maxRows = end} = form
   let count = 0
   for (const [at, part] of parts.entries()) {
     const read = rowReader(part, form.columns, days[at]!, questions)
@@ -45,7 +45,7 @@ export function readLargeTable<F extends string>(
       marks.add(left.kind, part, left.row),
     )
     for (const record of records) {
-      if (++count > mostRows) throw tooManyRows(mostRows)
+      if (++count > maxRows) throw tooManyRows(maxRows)
       marks.addRecord(part, record)
       const row = read(record)
       if (row) take(row)

@@ -41,8 +41,8 @@ export function readTable<F extends string>(
   const form = declared as TableForm
   const questions = createQuestionCollector(answers)
   const {parts, sheets, problems} = selectImportTables(workbook, form, questions, fileName)
-  const {mostRows = Number.POSITIVE_INFINITY} = form
-  if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
+  const {maxRows = Number.POSITIVE_INFINITY} = form
+  if (parts.reduce((sum, {records}) => sum + records.length, 0) > maxRows) throw tooManyRows(maxRows)
   const days = resolveTableDateFormats(parts, today, questions, ({records}, columns) =>
     columns.map((places) => records.map(({cells}) => readJoinedCell(cells, places))),
   )

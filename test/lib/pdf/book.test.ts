@@ -44,7 +44,7 @@ slow(test)('a PDF that exceeds the memory limit is reported as broken, and the n
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
   const files = [await large.save(), await buildTestPdf(['ก'])].map(asPdf)
-  const found = await examineBookFiles(files, {mostSilentMs: 600_000, mostMb: 512, mostBufferMb: 80})
+  const found = await examineBookFiles(files, {maxSilentMs: 600_000, maxMb: 512, maxBufferMb: 80})
   t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
 })
 

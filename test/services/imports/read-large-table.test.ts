@@ -16,10 +16,10 @@ const sheetOf = (rows: Cell[][]): Sheet[] => [
   {name: 'ก', from1904: false, rows: rows.map((cells, at) => ({row: at + 1, cells}))},
 ]
 
-async function readPacked(bytes: Uint8Array, mostRows = 1000) {
+async function readPacked(bytes: Uint8Array, maxRows = 1000) {
   const sheets = await parseSheets(bytes, {...sheetLimits, unpackedRows: 11})
   const rows: TableRow[] = []
-  const reading = readLargeTable(sheets, {...form, mostRows}, options, (row) => rows.push(row))
+  const reading = readLargeTable(sheets, {...form, maxRows}, options, (row) => rows.push(row))
   return {rows, reading, packed: sheets.some(({packed}) => packed)}
 }
 

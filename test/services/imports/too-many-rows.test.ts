@@ -9,14 +9,14 @@ import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {parseTableFile} from '#services/imports'
 
 const today = '2027-01-15'
-const csvOver = (mostRows: number) => new TextEncoder().encode('1,500\n'.repeat(mostRows + extraRowAllowance + 1))
+const csvOver = (maxRows: number) => new TextEncoder().encode('1,500\n'.repeat(maxRows + extraRowAllowance + 1))
 
 function messageOf({reason}: Refusal): string {
   return translator('en')(reason.key, reason.values)
 }
 
 test('a file with far too many rows is rejected with a message that names the table’s row limit', async (t) => {
-  const form = {...ledgerImportForm('payments'), mostRows: 100}
+  const form = {...ledgerImportForm('payments'), maxRows: 100}
   const refusal = await t.throwsAsync<Refusal>(parseTableFile({clock: fixedDateClock(today)}, csvOver(100), form, {}))
   t.regex(messageOf(refusal), /more than 100 rows/)
 })

@@ -45,7 +45,7 @@ const defaultStyle = (attributes: string) => readXmlAttribute(attributes, 'table
 class OdsContentParser implements XmlSink {
   readonly built: SheetBuilder
   readonly styles = odsStyles()
-  readonly #mostColumns: number
+  readonly #maxColumns: number
   readonly #kept = new Map<string, string>()
   /** The nesting depth inside a skipped element, or 0 outside one. */
   #aside = 0
@@ -59,7 +59,7 @@ class OdsContentParser implements XmlSink {
 
   constructor(limits: SheetLimits) {
     this.built = new SheetBuilder(limits)
-    this.#mostColumns = limits.columns
+    this.#maxColumns = limits.columns
   }
 
   open(tag: string, attributes: string): void {
@@ -98,7 +98,7 @@ class OdsContentParser implements XmlSink {
 
   #addColumns(attributes: string): void {
     const from = this.#columnStyles.length
-    const times = Math.min(readCountAttribute(attributes, 'table:number-columns-repeated', 1), this.#mostColumns - from)
+    const times = Math.min(readCountAttribute(attributes, 'table:number-columns-repeated', 1), this.#maxColumns - from)
     this.#columnStyles.push(...Array.from({length: times}, () => defaultStyle(attributes)))
     if (isHidden(attributes)) this.built.hideColumns(from, from + times - 1)
   }

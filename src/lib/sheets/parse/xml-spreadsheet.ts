@@ -45,7 +45,7 @@ class Workbook implements XmlSink {
   #from1904 = false
   #sheet = {name: '', hidden: false}
   #columnStyles: (string | null)[] = []
-  readonly #mostColumns: number
+  readonly #maxColumns: number
   /** The current row number. Rows and columns count from 1, as in the file. */
   #row = 0
   #column = 0
@@ -56,7 +56,7 @@ class Workbook implements XmlSink {
 
   constructor(limits: SheetLimits) {
     this.built = new SheetBuilder(limits)
-    this.#mostColumns = limits.columns
+    this.#maxColumns = limits.columns
   }
 
   open(tag: string, attributes: string): void {
@@ -109,7 +109,7 @@ class Workbook implements XmlSink {
     const first = readCountAttribute(attributes, 'ss:Index', this.#column + 1)
     this.#column = first + readCountAttribute(attributes, 'ss:Span', 0)
     const style = readXmlAttribute(attributes, 'ss:StyleID')
-    for (let at = first - 1; at < Math.min(this.#column, this.#mostColumns); at += 1) this.#columnStyles[at] = style
+    for (let at = first - 1; at < Math.min(this.#column, this.#maxColumns); at += 1) this.#columnStyles[at] = style
     if (isXmlTrue(readXmlAttribute(attributes, 'ss:Hidden'))) this.built.hideColumns(first - 1, this.#column - 1)
   }
 

@@ -92,7 +92,7 @@ export async function buildFindingsImport(deps: Deps, {ability}: Caller) {
   return {
     office: {area: 'audit', unitId: unit.id},
     from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},
-    form: {name: 'earlier-findings', mostRows: maxAuditImportRows, columns},
+    form: {name: 'earlier-findings', maxRows: maxAuditImportRows, columns},
     atOnce: true,
     take: async (tx, _, table) => ({
       location: findingsPath,

@@ -126,7 +126,7 @@ export async function buildPlanItemsImport({db}: Deps, {ability}: Caller, about:
   return {
     office: {area: 'audit', unitId},
     from: {label: 'auditPaper.items.title', href: `${planPath(id)}/import`},
-    form: {name: 'plan-items', target: {fiscalYear}, mostRows: maxAuditImportRows, columns},
+    form: {name: 'plan-items', target: {fiscalYear}, maxRows: maxAuditImportRows, columns},
     atOnce: true,
     take: async (tx, _, table) => ({
       location: planPath(id),

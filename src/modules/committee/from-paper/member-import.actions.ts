@@ -58,7 +58,7 @@ function buildCapacityTerms({seats}: CommitteeKindVersion) {
 export function memberImportTableForm(kind: CommitteeKindVersion): TableForm {
   return {
     name: 'committee-members',
-    mostRows: maxImportedMembers,
+    maxRows: maxImportedMembers,
     columns: [
       {field: 'name', heading: 'ชื่อ-สกุล', also: ['ชื่อ', 'ชื่อ-นามสกุล', 'รายชื่อ'], kind: 'text', needed: true, key: true},
       {

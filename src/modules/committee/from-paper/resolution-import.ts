@@ -15,7 +15,7 @@ export const maxImportedResolutions = 300
 
 export const resolutionImportForm: TableForm = {
   name: 'committee-resolutions',
-  mostRows: maxImportedResolutions,
+  maxRows: maxImportedResolutions,
   columns: [
     {field: 'number', heading: 'ครั้งที่ประชุม', also: ['ครั้งที่', 'การประชุมครั้งที่', 'ประชุมครั้งที่'], kind: 'code', needed: true},
     {field: 'doneOn', heading: 'วันที่ประชุม', also: ['วันประชุม', 'วันที่มีมติ', 'เมื่อวันที่'], kind: 'day', needed: true},

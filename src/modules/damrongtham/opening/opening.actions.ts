@@ -56,7 +56,7 @@ export async function openMattersIntake(deps: Deps, {ability}: Caller): Promise<
   return {
     office: {area: 'damrongtham', unitId},
     from: {label: 'openMatters.title', href: openMattersImportPath},
-    form: {name: 'open-matters', mostRows: maxMatterImportRows, columns},
+    form: {name: 'open-matters', maxRows: maxMatterImportRows, columns},
     atOnce: true,
     async take(tx, _, table) {
       await lockProvince(tx.db, unitId)

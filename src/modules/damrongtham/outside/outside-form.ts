@@ -70,7 +70,7 @@ export function buildExternalImportForm(
   const numbers = [`เลขที่ ${system}`, 'เลขที่เรื่อง', 'เลขที่รับเรื่อง', 'รหัสเรื่อง', 'เลขอ้างอิง', 'เลขที่คำร้อง']
   return {
     name: 'outside',
-    mostRows: maxMatterImportRows,
+    maxRows: maxMatterImportRows,
     columns: [
       column('reference', 'code', numbers, {needed: true, key: true}),
       column('ours', 'code', [], {key: true}),

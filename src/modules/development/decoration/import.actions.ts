@@ -48,7 +48,7 @@ const tableForm = (today: Day): TableForm => ({
   name: 'decorations',
   people: true,
   carriesKeys: true,
-  mostRows: maxDecorationImportRows,
+  maxRows: maxDecorationImportRows,
   columns: [
     ...personColumns,
     {

@@ -36,7 +36,7 @@ export function checklistTableForm({duty, levels, pages}: ChecklistContext): Tab
   return {
     name: `duty-list-${duty.kind}`,
     target: {fiscalYear: duty.fiscalYear},
-    mostRows: maxDutyItems,
+    maxRows: maxDutyItems,
     columns: [
       {field: 'code', heading: 'ข้อ', also: ['รหัส', 'ข้อที่', 'code'], kind: 'code', ...key},
       {field: 'title', heading: 'รายการ', also: ['ข้อมูล', 'ชื่อรายการ', 'หัวข้อ', 'ประเด็น', 'title'], kind: 'term', ...key},

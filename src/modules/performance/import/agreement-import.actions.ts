@@ -70,7 +70,7 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Impo
       name: draft ? `indicators:${draft.agreement.scale}` : 'results',
       columns: [...columns, ...(draft ? [] : fractionColumns), ...dashboardColumns],
       target: await buildAgreementImportTarget(db, agreement, what),
-      mostRows: maxAgreementImportRows,
+      maxRows: maxAgreementImportRows,
     },
     async take(tx, {id, name, again}, sent) {
       const table = await filterRowsForAgreement(tx.db, agreement, what, sent)

@@ -16,7 +16,7 @@ export const maxScoreImportRows = 5000
 export const scoreImportFormat: TableForm = {
   name: 'appraisal-scores',
   people: true,
-  mostRows: maxScoreImportRows,
+  maxRows: maxScoreImportRows,
   columns: [...personColumns, scoreColumn, gradeColumn],
 }
 

@@ -106,7 +106,7 @@ export const maxLeaveTotalRows = 5000
 export const leaveTotalsTableForm = (halfYearFrom: Day): TableForm => ({
   name: 'leave-totals',
   people: true,
-  mostRows: maxLeaveTotalRows,
+  maxRows: maxLeaveTotalRows,
   columns: [
     ...personColumns,
     {

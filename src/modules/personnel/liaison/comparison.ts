@@ -59,7 +59,7 @@ export function comparisonTableForm(units: readonly ImportUnit[], today: Day): T
   const {columns, ...form} = officialsForm(units, today)
   return {
     ...form,
-    mostRows: maxComparedRows,
+    maxRows: maxComparedRows,
     columns: columns
       .filter(({field}) => field !== 'phone' && field !== 'email')
       .map((column) => ({

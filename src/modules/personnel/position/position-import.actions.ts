@@ -109,7 +109,7 @@ export function positionsForm(units: readonly ImportUnit[], today: Day): TableFo
   const level = {within: 'positionType', applies} as const
   return {
     name: 'positions',
-    mostRows: maxListImportRows,
+    maxRows: maxListImportRows,
     columns: [
       // The unit column comes first, so that an unrecognised subheading between rows is treated as an office name.
       column('unitId', unit, {also: alternativePersonnelHeadings.unit, between: true}),

@@ -159,7 +159,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   form('import', {
     path: `${unitsPath}/import`,
     load: requireImport,
-    fields: {file: tableUploadField('personnel.unit.import.file', unitsForm.mostRows)},
+    fields: {file: tableUploadField('personnel.unit.import.file', unitsForm.maxRows)},
     view: 'personnel/unit/import',
     model: (_, {form}, ctx) => importPage(ctx, form),
     ...buildImportFormOptions(deps, 'units'),

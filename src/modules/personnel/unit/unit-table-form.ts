@@ -25,7 +25,7 @@ const kindLabels = buildVocabulary(
 
 export const unitsForm: TableForm<UnitField> = {
   name: 'units',
-  mostRows: 5000,
+  maxRows: 5000,
   columns: [
     {
       field: 'name',

@@ -31,6 +31,6 @@ export const scoresForm = (round: RoundKey): TableForm => ({
   name: isEmployeeRound(round) ? 'wage-scores' : 'salary-scores',
   target: buildPeriodImportTarget(salaryRoundDates(round).from, salaryRoundDates(round).to),
   people: true,
-  mostRows: maxSalaryScoreRows,
+  maxRows: maxSalaryScoreRows,
   columns: [...personColumns, ...(isEmployeeRound(round) ? halfYears : [scoreColumn]), gradeColumn],
 })

@@ -238,10 +238,10 @@ export async function parseTableFile<F extends string>(
   answers: ImportAnswers,
   fileName = '',
 ): Promise<ParsedTable<F>> {
-  const {mostRows = sheetLimits.rows} = form
-  const sheets = await readSheets(bytes, {rows: Math.min(sheetLimits.rows, mostRows + extraRowAllowance)}).catch(
+  const {maxRows = sheetLimits.rows} = form
+  const sheets = await readSheets(bytes, {rows: Math.min(sheetLimits.rows, maxRows + extraRowAllowance)}).catch(
     (error) => {
-      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(mostRows) : error
+      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(maxRows) : error
     },
   )
   return readTable(sheets, form, {answers, today: clock.today(), fileName})

@@ -195,7 +195,7 @@ test('all errors in a referral or a report are shown at once, and a conflicting 
   t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
 })
 
-test('`enterAct` rejects an answer from a user with read-only access to the referral', async (t) => {
+test('`recordLinkAct` rejects an answer from a user with read-only access to the referral', async (t) => {
   const {deps, province, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).sent()
   const {caller} = await person(deps, {roles: ['governor'], unitId: province})

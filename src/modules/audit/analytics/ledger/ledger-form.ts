@@ -213,7 +213,7 @@ const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
 
 export const ledgerImportForm = (kind: LedgerKind): TableForm<LedgerImportField> => ({
   name: `ledger:${kind}`,
-  mostRows: maxLedgerRows,
+  maxRows: maxLedgerRows,
   entries: true,
   columns: columns[kind],
   layouts: kind === 'contracts' ? procurementLayouts : [],

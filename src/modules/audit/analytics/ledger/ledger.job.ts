@@ -125,7 +125,7 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
     fileHash,
     ...(await runInWorker<LedgerParseOptions, never, ParsedLedger>(worker, task, undefined, {
       handed: [bytes.buffer],
-      mostMb: workerMb,
+      maxMb: workerMb,
     })),
   }
 }

@@ -123,7 +123,7 @@ export async function tickSheetIntake({db}: Deps, {ability}: Caller, about: Impo
   return {
     office: {area: 'audit', unitId: paper.unitId},
     from: {label: 'sampling.form.import.title', href: `${tickSheetPath(paper, key)}/import`},
-    form: {name: `ticks:${digest(current.checks)}`, columns, mostRows: maxSampleItems},
+    form: {name: `ticks:${digest(current.checks)}`, columns, maxRows: maxSampleItems},
     atOnce: true,
     async take(tx, _, table) {
       const locked = await lockTickSheet(tx, {engagementId, paperId, key}, null)

@@ -29,7 +29,7 @@ function withValidatedCount(
  */
 export const populationForm = (heading: string): TableForm => ({
   name: `population:${wordKey(heading)}`,
-  mostRows: maxPopulationLines,
+  maxRows: maxPopulationLines,
   columns: [{field: 'item', heading: heading || 'รายการที่ใช้สุ่ม', kind: 'any', needed: true, key: true, first: !heading}],
 })
 

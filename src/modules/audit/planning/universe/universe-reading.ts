@@ -64,7 +64,7 @@ export function buildUniverseTableForm(units: Vocabulary): TableForm<UniverseFie
     budgetSource: translatedVocabulary('audit.source', budgetSources),
   }
   const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
-  return {name: 'universe', mostRows: maxUniverseImportRows, columns}
+  return {name: 'universe', maxRows: maxUniverseImportRows, columns}
 }
 
 /** Reads an amount from a cell, rounding a numeric value such as a formula's result to whole satang. */

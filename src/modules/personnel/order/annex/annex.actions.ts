@@ -166,7 +166,7 @@ export function annexForm(
   return {
     name: 'annex',
     people: true,
-    mostRows: maxListImportRows,
+    maxRows: maxListImportRows,
     columns: [...own.slice(0, 2), ...others, ...own.slice(2)],
   }
 }

@@ -27,7 +27,7 @@ test('a completion reported by the contact reaches the auditors for verification
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: '2027-01-15', percent: 50})
   const toVerify = async () => (await readPageJson(auditor, '/audit/findings?what=verification')).items.length
   t.is(await toVerify(), 0)
-  t.regex((await contact.client.get(agency)).text, /ยังไม่ได้ยืนยันว่าแก้ไขแล้วเสร็จ ระบบจึงยังไม่ได้แจ้ง/)
+  t.regex((await contact.client.get(agency)).text, /ยังไม่ได้ยืนยันผลการแก้ไข ระบบจึงยังไม่ได้แจ้ง/)
   t.notRegex((await contact.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
   t.is((await readPageJson(head, '/audits')).findings[0].badge.label, 'รอหัวหน้ายืนยันผล')
   t.true((await head.client.get('/')).text.includes(tile))

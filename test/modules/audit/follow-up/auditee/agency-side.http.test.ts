@@ -17,7 +17,7 @@ test('each typed line becomes one document request, which shows as overdue and i
   t.is(items[0].badge.label, 'เกินกำหนด 5 วัน')
   const {requests} = await readPageJson(contact, '/audits')
   t.is(requests.length, 2)
-  t.regex((await contact.client.get('/audits')).text, /#requests">ดูเอกสารที่ส่งแล้ว/)
+  t.regex((await contact.client.get('/audits')).text, /#requests">หากต้องการดูเอกสารที่ส่งแล้ว/)
   t.is((await stranger.client.get(requests[0].href)).status, 404)
   t.deepEqual((await readPageJson(stranger, '/audits')).requests, [])
   t.true((await contact.client.get('/audits')).text.includes('ใบสำคัญเดือนตุลาคม'))

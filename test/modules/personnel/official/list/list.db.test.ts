@@ -136,7 +136,7 @@ for (const own of [false, true])
     }
   })
 
-test('anyone who may read an official may read all fields shown in the list, and `canOn` agrees with `can`', async (t) => {
+test('anyone who may read an official may read all fields shown in the list, and `buildFieldPermissionCheck` agrees with `can`', async (t) => {
   const {deps, units, rows} = await register(t, 60)
   const shown = [
     'title',

@@ -12,7 +12,7 @@ import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.t
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 quick(test)(
-  '`lastPlace` returns the highest line position, so that a line added after a removal gets an unused position',
+  '`lastOrderLineNumber` returns the highest line position, so that a line added after a removal gets an unused position',
   (t) => {
     t.is(lastOrderLineNumber([]), 0)
     t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
