@@ -97,7 +97,7 @@ async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
   }
 }
 
-/** Judges the facts by all rules with the engine alone. */
+/** The in-memory baseline: evaluates all compliance rules on already loaded data, without any database access. */
 async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   const {subject} = officialRuleSubject
   const calendar = await holidayCalendar(deps.db)
@@ -195,7 +195,8 @@ const db = openDatabase(process.env.TEST_DATABASE_SERVER ? await freshDatabaseUr
 try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-  // The other modules are reduced to their rule subjects, so that their listeners are not measured.
+  // The other modules contribute only the record types that the compliance rules check, so that their event listeners
+  // do not affect the timing.
   const judging = modules.map(({name, ruleSubjects = []}) =>
     name === compliance.name ? compliance : {name, ruleSubjects},
   )

@@ -42,7 +42,7 @@ const padded = (digits: number) => sql`substr(concat(${'0'.repeat(digits)}, nth)
 
 export const copyId = (letter: string) => sql`concat(${letter}, ${padded(25)})`
 
-/** Adds officials, each with a contract and a result of a rule. */
+/** Adds `count` copies of existing officials, each with an employment contract and one compliance check result. */
 export async function copyOfficials(deps: Deps, count: number): Promise<void> {
   const others = sql`unit_id not in (select id from unit where kind = 'audit-unit')`
   // one in 35 retires each year

@@ -56,7 +56,10 @@ export async function onEmbedded<T>(fill: DatabaseFiller, use: (on: FilledDataba
   }
 }
 
-/** Uses a new database on a server. `tables` are analysed, as the server would do by itself after a while. */
+/**
+ * Creates and fills a temporary database on a database server, and runs `use` on it. The query planner's statistics for
+ * `tables` are updated first, as a long-running server would do automatically.
+ */
 export async function onServer<T>(
   path: string,
   tables: string[],

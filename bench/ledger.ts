@@ -1,7 +1,9 @@
-// Compares a ledger of 500,000 payments, from its upload to all tests and a sample, with reading its workbook and one
-// pass in plain SQL. Meanwhile it asks the server for a page again and again.
-// `node bench/ledger.ts [rows] [contracts] [mariadb]`; the plain pass is always on the embedded database.
-// `node bench/ledger.ts 500000 contracts` takes a list of e-GP instead, with the tests of procurement.
+// Benchmarks uploading a ledger of 500,000 payments, running all audit tests on it and drawing a sample. The baseline
+// parses the same workbook and runs one SQL query, always on the embedded database. A page is polled throughout to
+// measure responsiveness.
+// Usage: `node bench/ledger.ts [rows] [contracts] [mariadb]`
+// With `contracts`, the ledger is a contract list from the government procurement system (e-GP), and the procurement
+// tests are run.
 import {execFileSync, spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {mkdtempSync, rmSync} from 'node:fs'

@@ -1,5 +1,7 @@
-// Many people at work at once, on Linux. docs/operating/performance.md has the method. Usage:
-// `node bench/people.ts [people ...] [--against <commit>] [--mariadb] [--runs 3] [--seconds 90] [--officials 5000] [--slowest]`
+// A load test that simulates many simultaneous users. It runs only on Linux; see docs/operating/performance.md for the
+// method. Usage:
+// `node bench/people.ts [people ...] [--against <commit>] [--mariadb] [--runs 3] [--seconds 90] [--officials 5000]
+// [--slowest]`
 import {mkdtempDisposableSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'

@@ -2,7 +2,10 @@ import {readFileSync} from 'node:fs'
 import {availableParallelism} from 'node:os'
 import {join} from 'node:path'
 
-/** What was measured and its limit: a plain figure, or a ratio of two that are measured in turn in the same run. */
+/**
+ * A benchmark result with the limit that it must meet. `ratio` is either an absolute measurement or the quotient of two
+ * measurements from the same run. `atLeast` makes the limit a minimum instead of a maximum.
+ */
 export type Ratio = {name: string; ratio: number; limit: number; atLeast: boolean; detail: string}
 
 export const median = (values: number[]): number =>

@@ -4,8 +4,9 @@ import fs from 'node:fs'
 import module from 'node:module'
 import {join} from 'node:path'
 
-// The build is skipped in a clone, which runs its sources directly. This script cannot be `prepack`, because npm runs
-// only `prepare` when installing from a Git URL. In that case npm's project is the one that installs Mukda.
+// The build is skipped when npm installs dependencies in a clone of Mukda, because a clone runs its sources directly.
+// Running this script as `prepack` would not work: when another project installs Mukda from a Git URL, npm runs only
+// `prepare`. That case is recognised by npm's project folder being the other project's.
 const {npm_command: command, npm_config_local_prefix: project, npm_package_json: manifest} = process.env
 const isOwnProject = project && join(project, 'package.json') === manifest
 if (isOwnProject && command !== 'pack' && command !== 'publish') process.exit(0)

@@ -39,7 +39,8 @@ const [folder, ending] = isClone ? [join(root, 'src'), 'ts'] : [join(root, 'dist
 const [name, ...args] = process.argv.slice(2)
 const program = {start: 'main', demo: 'demo'}[name]
 const called = process.env.npm_command === 'exec' ? 'npx mukda' : 'mukda'
-// A systemd unit runs this file by its path in a clone, where there is no `mukda` command for the pages to recommend.
+// Mukda's pages tell administrators which command to type. When systemd starts this file by its path in a Git clone, no
+// `mukda` command is installed, so the pages must not recommend it.
 const hasCommand = !(isClone && process.argv[1].endsWith('.js')) || called !== 'mukda'
 const node = suitableNode()
 const nodeArgs = [

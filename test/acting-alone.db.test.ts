@@ -1,5 +1,6 @@
-// Checks that no account of the smallest office can gain power on its own unnoticed. Each account submits forms in a
-// random order; `SEED=7 npx ava test/acting-alone.db.test.ts` runs a different order.
+// Checks that, in a minimally staffed office, no single user can extend their own privileges without others being
+// notified. Each account submits forms in a random order; `SEED=7 npx ava test/acting-alone.db.test.ts` runs a
+// different order.
 import test from 'ava'
 import {createSeededRandom} from './fuzz/mutate.ts'
 import type {GainKind} from './support/alone/gains.ts'
@@ -20,8 +21,8 @@ const usualSeed = 2570
 const seed = Number(process.env.SEED ?? usualSeed)
 
 /**
- * For each account, the gains that must be noticed and the forms that must be accepted. Without this list, the test
- * would still pass if its moves no longer reached their forms.
+ * For each account, the privilege escalations that must occur during the test, and the forms that it must submit
+ * successfully. Without this check, the test would pass even if all its submissions failed.
  */
 const expected: Record<InsiderAccount, {gains: GainKind[]; forms: RegExp[]}> = {
   admin: {gains: ['role', 'file', 'overseer', 'setting', 'breach'], forms: [/grants$/, /links$/, /report.open/]},
@@ -36,7 +37,7 @@ const expected: Record<InsiderAccount, {gains: GainKind[]; forms: RegExp[]}> = {
 const wanderings = Array.from({length: 20}, (): [string, InsiderMove] => ['wanders', submitRandomForm])
 
 for (const who of insiderAccounts)
-  onceOf(test)(`when the ${who} account acts alone, every power that it gains leaves a lasting notice`, async (t) => {
+  onceOf(test)(`every privilege that the ${who} account obtains without a second person produces a persistent notice`, async (t) => {
     t.log(`seed ${seed}`)
     const random = createSeededRandom(seed)
     const player = new Insider(await createInsiderOffice(t), who, random)

@@ -245,7 +245,8 @@ test('a page with a pager, filters or an export of its rows is served by listRou
     [...text.matchAll(/\bshow\(\s*ctx,\s*deps,\s*'([^']+)'/g)].some(([, view = '']) => isList(view)),
   )
   t.deepEqual(byHand.map(({path}) => path).sort(), [
-    // This list is shown at the URL of the destroyed docket.
+    // Exception: this list has no route of its own. It is shown at a complaint case's URL after that case has been
+    // destroyed.
     'src/modules/integrity/disposal/destroyed.routes.ts',
     // The search URL also returns suggestions, which are not a page.
     'src/services/search/search.routes.ts',
@@ -281,7 +282,7 @@ test('no file is longer than 400 lines, not counting imports and comments', (t) 
   t.is(list(long.map(({path}) => path)), '')
 })
 
-test('no timestamp is cut into a date, which would give the previous day before 07:00 in Thailand', (t) => {
+test('no code derives a date by truncating a UTC timestamp, which would give the previous day before 07:00 Thai time', (t) => {
   const wrong = sources.filter(({text}) => /At\)?\??\.slice\(0, 10\)|_at, 1, 10\)/.test(text))
   t.is(list(wrong.map(({path}) => path)), '', 'use `bangkokDay` or `sqlBangkokDay`')
 })
@@ -308,8 +309,8 @@ test('corrections and withdrawals are declared on their entity, and file names u
     /(path|postTo): .*\/(correction|withdrawal|removal|mistake)[`'],/.test(form),
   )
   const byHand = correcting.filter((form) => !/\.\.\.(correctionForm|withdrawalForm|withdrawalButton)\(/.test(form))
-  // The hand-written forms handle attachments, bulk changes, rows nested two levels below their record, and procedural
-  // acts. This count must never rise.
+  // Some correction forms cannot use the entity's `correction` or `withdrawal` helper: those for attachments, bulk
+  // changes, deeply nested rows and formal steps of a legal procedure. The number of such forms must never increase.
   t.is(byHand.length, 66, 'declare it with `correction` or `withdrawal`, as CONTRIBUTING.md shows')
   t.is(
     list(ofModulesAndServices.map(({path}) => path).filter((path) => /slip|mistake|mending|way-back/.test(path))),

@@ -6,7 +6,7 @@ import {correctionsByTable} from './support/correctable.ts'
 
 const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
 
-test('every table of the office’s records has a correction or withdrawal, or a reason why it has none', (t) => {
+test('every table of office records has a form to correct or withdraw its rows, or a documented reason for having none', (t) => {
   t.deepEqual(
     tables.filter((table) => !(table in correctionsByTable || housekeepingTables.has(table))),
     [],

@@ -75,7 +75,7 @@ quick(test.serial)('every route is listed in the access table, with the roles th
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 
-test.serial('each module declares exactly the first path segments of its routes', async (t) => {
+test.serial('the URL prefixes that each module declares match the first path segments of its routes exactly', async (t) => {
   // The tour routes exist only in the demo.
   const deps = {...house.deps, config: {...house.deps.config, demo: true}}
   for (const module of deps.modules) {
@@ -151,8 +151,8 @@ once('an official whom the user may not read gets the same response as a nonexis
     const seen = rows.find((row) => can(reader.ability, 'read', 'Official', row))
     if (seen) t.is((await reader.client.get(`/personnel/officials/${seen.id}`)).status, 200, reader.who)
     if (!hidden) continue
-    // The handover page also opens for users who may reassign something that the official has, such as a role. It is
-    // therefore tested with another official.
+    // The page for handing over an official's responsibilities also opens for a user who may reassign one of them, such
+    // as a role, even without access to the personnel file. That page is therefore tested with a different official.
     const idle = rows.findLast((row) => !can(reader.ability, 'read', 'Official', row))
     for (const [address] of Object.entries(addresses).filter(([each]) => each.includes('/personnel/officials/:id')))
       await sameAsAbsent(t, reader, address, address.includes('/handover') ? (idle ?? hidden).id : hidden.id)

@@ -34,7 +34,7 @@ import {releasedFormats} from './support/released-formats.ts'
 
 type Row = Record<string, string | null>
 
-/** The reader of each column that holds signed or frozen content. */
+/** The parsing function for each database column that stores a JSON snapshot of signed or submitted content. */
 const readers: Record<string, (json: string, row: Row) => unknown> = {
   'agreementChange.newEdition': readAgreementEdition,
   'agreementChange.oldEdition': readAgreementEdition,
@@ -103,13 +103,13 @@ async function assertContentMatches(t: ExecutionContext, db: Deps['db']) {
 }
 
 for (const format of releasedFormats)
-  test.serial(`all frozen content of format ${format} matches its schema`, async (t) => {
+  test.serial(`all stored document snapshots in a database of release format ${format} match their schemas after migration`, async (t) => {
     const db = await releasedDatabase(t, format)
     await migrate(db)
     await assertContentMatches(t, db)
   })
 
-test.serial('all frozen content of the example province matches its schema', async (t) => {
+test.serial('all stored document snapshots in the example province match their schemas', async (t) => {
   t.timeout(300_000)
   const {db} = await seeded(t, exampleProvince)
   await assertContentMatches(t, db)

@@ -19,8 +19,8 @@ const run = (program: string, args: string[], cwd = office) => execFileSync(prog
 
 const quietly = ['--silent', '--no-audit', '--no-fund', '--prefer-offline']
 
-// Checks when npm runs the build, using a one-line program with the real scripts. That timing does not depend on the
-// program, and the stub avoids two full installations.
+// Checks at which points npm runs the build script. The check uses a one-line stub program with the real `package.json`
+// scripts, because npm behaves alike for any program and the stub saves two full installations.
 const small = join(folder, 'small')
 cpSync(join(root, 'bin'), join(small, 'bin'), {recursive: true})
 const withoutPackages = {...manifest, dependencies: {}, devDependencies: {}, optionalDependencies: {}}

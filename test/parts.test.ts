@@ -1,5 +1,5 @@
-// The test suite is split into parts that run separately. Each test's part must follow from its file, and every test
-// must belong to a part.
+// The test suite is split into parts, such as `quick` and `embedded`, that run separately. These tests check that a
+// test's file name and markers determine its part, and that no test is left out of every part.
 import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'

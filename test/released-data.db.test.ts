@@ -72,7 +72,8 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const {events} = await sealTrail(deps)
   t.true(events >= (before.event ?? Number.NaN))
   const found = await verifyTrail(deps)
-  // Time problems are ignored, because the first release's example gave some events future dates.
+  // Timestamp problems in the audit trail are ignored, because the first release's example data gave some events future
+  // dates.
   t.deepEqual([found.sealedEvents, found.problems.filter(({problem}) => problem !== 'time')], [found.events, []])
   return deps
 }

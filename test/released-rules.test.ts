@@ -63,7 +63,10 @@ function applyEdits(ruleId: string, ...edits: RuleEdit[]) {
 
 const failedCases = async (rule: Rule) => (await runRuleCases({...shipped, rules: new Map([[rule.id, rule]])})).failed
 
-/** Describes how the answer of `rules eval` differs from a case. The description is empty if both agree. */
+/**
+ * Evaluates a rule's test case as the `rules eval` command does, and describes how the result differs from the expected
+ * result. The description is empty if they match.
+ */
 async function differenceFrom(rule: string, {asOf, facts, expect, missed, dueOn, nextOn}: RuleCase): Promise<string> {
   const answer = await evaluateFacts(rule, facts, asOf)
   if ('error' in answer) return answer.error
@@ -99,7 +102,7 @@ test('facts in an older release’s format are validated, and current facts take
   })
 })
 
-test('every released subject, fact, coded value and term is still declared', (t) => {
+test('every record type, input field, coded value and term that released compliance rules could refer to is still declared', (t) => {
   const current = new Set(listRuleVocabulary(subjects))
   t.deepEqual(
     releases.flatMap(({vocabulary}) => vocabulary.filter((entry) => !current.has(entry))),
@@ -122,7 +125,7 @@ test('every released rule parameter and setting keeps the name under which offic
   )
 })
 
-test('released conditions are either current or listed in supersededConditions', (t) => {
+test('the conditions of every released rule are either unchanged or listed in `supersededConditions`', (t) => {
   const unlisted = editions.flatMap(({file}) => {
     const accepted = [
       ...fingerprintsOf(requireCatalogueRule(shipped, file.id).file),
@@ -146,8 +149,8 @@ test('the rules folder of every release loads', (t) => {
 })
 
 /**
- * Two rule files, as `commit rule`, that were never valid: their messages named unavailable facts, so even their own
- * commit rejected them.
+ * Two historical rule files that were never valid, each written as a commit hash and a rule id. Their messages referred
+ * to input fields that were not available, so even the code at that commit rejected the files.
  */
 const neverValid = ['cc9a7b07 civil-service/pay-rise-base-and-ceiling', 'cc9a7b07 civil-service/pay-rise-times-absent']
 
@@ -207,7 +210,7 @@ test('an upgraded rule import passes its test cases, accepts later corrections, 
   )
 })
 
-test('an old rule file is refused if its conditions were never released or its cases contradict it', async (t) => {
+test('importing an old rule file fails if its conditions were in no release or the rule fails its own test cases', async (t) => {
   const {file, cases} = firstEdition(independence)
   t.deepEqual(applyEdits(independence, {kind: 'import', file, cases}).problems, [])
   const applies = {all: [{fact: 'independenceConfirmedOn', operator: 'known', value: true}]}

@@ -40,8 +40,8 @@ const probing = (router: Router): Module => ({
 })
 
 /**
- * Matches the accounts that maintain records. They are crawled first, because a page that showed its first readers
- * nothing new is not opened again.
+ * Matches the accounts that edit records. The crawler uses these accounts first, because it stops visiting a page once
+ * the first few accounts have found nothing new there.
  */
 const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary|privacy-officer)$/
 
@@ -74,8 +74,8 @@ async function crawlExample(t: ExecutionContext) {
 const guesses = ['1', '15/1/2570', 'ข้อความสำหรับทดลองกรอกแบบฟอร์ม']
 
 /**
- * Submits the form as rendered, then retries with guessed values in the rejected fields, because versions are compared
- * only after validation passes.
+ * Submits the form as rendered, then retries with guessed values in the rejected fields. The input must be valid for
+ * the test to reach the record's version check, which runs only after validation.
  */
 async function fillAndSend({user, form}: FoundForm) {
   let {fields} = form
@@ -164,8 +164,8 @@ onceOf(test)(
       const {version} = probe.headers
       if (version) versioned++
       const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)
-      // Public pages are handled before module middleware, so the probe misses them and they are rejected for their
-      // empty fields instead.
+      // The `probe` middleware normally forces a known error. Public pages are handled before that middleware runs, so
+      // their forms are rejected for their empty fields instead.
       const saysWhy = probe.body.includes(version === undefined ? 'id="errors"' : thai(absentField.message.key))
       const isStale = message === thai('refusal.changed') || (sent.length === 0 && otherStale.includes(message))
       const faults = [

@@ -72,7 +72,10 @@ function requestedParts(): readonly TestSuitePart[] {
 
 const parts = requestedParts()
 
-/** Lists the selected test files that may have tests in any requested part among `candidates`. */
+/**
+ * Lists the selected test files that may contain tests of the suite parts in `candidates`. Parts that were not
+ * requested for this run are ignored.
+ */
 function filesOf(candidates: TestSuitePart[], partOfTest = findSuitePart): string[] {
   const wanted = candidates.filter((part) => parts.includes(part))
   if (wanted.length === 0) return []

@@ -28,7 +28,7 @@ test('for every correctable table, some test submitted one of its correction for
   t.deepEqual(unproven, [])
 })
 
-test('the forms that agencies use rejected the same role in another agency, and every listed exception is an existing route', (t) => {
+test('during the test run, agency forms rejected users with the same role from another agency, and every route exempt from this check exists', (t) => {
   const forms = [...new Set(readRunRecords('agency-guarded'))].filter((address) => address.startsWith('POST'))
   t.true(forms.length >= 80, `Only ${forms.length} forms were tried.`)
   const areas = [

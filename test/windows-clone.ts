@@ -1,5 +1,6 @@
-// Starts two clones made with Git's default on Windows, in folders with a space and Thai letters: one that follows
-// .gitattributes, and one with CRLF in every text, as an older clone has. Both must show the same pages. Needs Git.
+// Checks that Mukda works when cloned with Git's default Windows settings, in a folder whose name has a space and Thai
+// letters. Runs two clones: one follows `.gitattributes`, and the other has CRLF line endings in every text file, as
+// older clones do. Both must serve the same pages. Requires Git.
 import {deepEqual, equal, match, ok} from 'node:assert/strict'
 import {execSync, spawn} from 'node:child_process'
 import {once} from 'node:events'

@@ -15,7 +15,8 @@ const shown = [...guide.matchAll(/^`([^`\n]+)`[^`]*?(?:`[^`\n]+`[^`]*?)?:\n\n```
 onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works exactly as written', (t) => {
   const files = shown.filter(({path}) => path.includes('lesson'))
   t.is(files.length, 4)
-  // The messages file is counted twice to include its English version, and two lines are added for the module's index.
+  // Count the lines of code that the example needs. The guide shows only the Thai messages file, so that file is
+  // counted twice to allow for the English one. Two more lines register the example in the module's index.
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
   t.true(lines <= 125, `${lines} lines`)

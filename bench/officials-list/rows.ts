@@ -11,7 +11,7 @@ import {searchText, sortKey} from '#thai'
 import {surnameBegins, surnameEnds, surnameMiddles, syntheticId} from '../invented.ts'
 
 const unitCount = 51
-/** The three units whose people the reader may see. */
+/** The three units whose officials the benchmark's user is permitted to see. */
 const readersUnits = [8, 19, 37].map((at) => syntheticId('V', at))
 
 /** Some hundred given names made of two parts, as most are, so that many begin alike. */
@@ -141,8 +141,8 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
 }
 
 /**
- * Fills an empty, migrated database.
- * @returns the session cookie of somebody who may read three units, or `readers` and the units below it
+ * Fills an empty, migrated database with `count` invented officials.
+ * @returns the session cookie of a user who may read the units in `readers` (three by default) and their subunits
  */
 export async function fillBenchRegister(db: Kysely<Database>, count: number, readers = readersUnits): Promise<string> {
   const now = new Date().toISOString()

@@ -20,7 +20,10 @@ const shares: Record<string, number> = {
 
 const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1).fill(account))
 
-/** A prime that does not divide the length of the mix, so that people of one kind do not all come in a row. */
+/**
+ * The stride with which simulated users are picked from the list of account types. It is a prime that does not divide
+ * the list's length, so that users of the same type are spread out.
+ */
 const stride = 37
 
 /** The period of the user mix: users whose indexes differ by this number copy the same demo account. */

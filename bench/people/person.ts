@@ -29,7 +29,10 @@ const linksOn = (html: string): string[] =>
     .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '=').replace(/#.*/, ''))
     .filter((href) => !/^[^?]*\.\w+(\?|$)|^\/files\/|^\/help\b|[?&]lang=/.test(href))
 
-/** The same numbers between 0 and 1 in every run (Lehmer's generator). */
+/**
+ * Creates a seeded random number generator (Lehmer's algorithm), which returns the same sequence of numbers between 0
+ * and 1 in every run.
+ */
 function randomFrom(seed: number): () => number {
   let state = ((seed + 1) * 2_654_435_761) % 2_147_483_647
   return () => {

@@ -1,4 +1,5 @@
-// One run of one version: the people's planned clicks, and what they cost.
+// Runs the load test once against one version of Mukda: replays the simulated users' clicks, and measures response
+// time, CPU time and memory.
 import {existsSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'

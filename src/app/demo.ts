@@ -15,8 +15,8 @@ import {loadEnvironment, runOrExit} from './start.ts'
 const exampleDay = '2027-01-15'
 
 /**
- * The first day of fiscal year 2570. Tests generate the example as of this date and `exampleDay`, so both are safe
- * fallbacks for other dates.
+ * The first day of fiscal year 2570. If the demo data cannot be generated for the requested date, it is generated for
+ * this date or for `exampleDay` instead. Tests cover both dates.
  */
 const firstDay = '2026-10-01'
 
@@ -70,12 +70,12 @@ async function start(): Promise<void> {
 async function writeProvince(config: Config, today: string): Promise<void> {
   const failure = await runWorker({...config, today})
   if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
-  // Prefer a fallback date before today: the example can catch up with a later date, but its later events cannot be
-  // undone.
+  // Prefer a fallback date before today. Demo data generated for an earlier date can be brought up to date, but data
+  // for a later date would contain events from the future.
   const fallback = today < exampleDay ? firstDay : exampleDay
   if (today === fallback) throw failure
-  // The example's scenarios follow the law, so they fail on a distant date when their people are not yet appointed or
-  // have retired.
+  // The demo data goes through the real legal checks. Generating it for a distant date can therefore fail, because its
+  // fictional officials are not yet appointed or have already retired.
   process.stderr.write(
     `The example cannot be written as of ${today} (${failure.message}). Taking that of ${fallback}.\n`,
   )

@@ -46,7 +46,8 @@ export function buildLegacyHomeCards(found: CardData, reader: TodayReader) {
   }
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
-  // Setup tasks stay in the list although they repeat first steps, because the released API includes them.
+  // Tasks that duplicate an item of a setup checklist are normally dropped. The administrator's installation tasks are
+  // kept, because the released JSON API includes them.
   const repeatsStep = ({href, count, dueOn, about}: Task) =>
     count === undefined && !dueOn && openSteps.includes(href) && about?.key !== 'health.first.about'
   const all = filterActionableTasks(tasks)

@@ -83,7 +83,10 @@ const ownLinks = [
 
 type RoleWithScope = {role: string; place: string | null}
 
-/** The actor's roles today, each with the name of its scope, which the module that owns that kind of scope gives. */
+/**
+ * Lists the user's current roles, each with the name of its scope, such as a unit or committee. The name is supplied by
+ * the module that defines that type of scope.
+ */
 async function loadRolesWithScopes(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleWithScope[]> {
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
@@ -106,8 +109,13 @@ const subjectOf = (scopeKind: string) => scopeKind.charAt(0).toUpperCase() + sco
 const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', info: 'info'} as const
 
 /**
- * Groups in this order: today, with breaches and undated tasks that have arrived; overdue, the oldest first; the rest
- * of `awaits`; the coming days; later; undated. Every task is in exactly one group.
+ * Sorts each task into exactly one group. The groups are, in order:
+ * - today, including compliance breaches and received tasks without a due date
+ * - overdue, oldest first
+ * - the other tasks listed in the API's `awaits` field
+ * - the next few days
+ * - later
+ * - undated
  */
 function groupTasksByDate(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang: Lang, t: Translate) {
   const dayOf = ({dueOn, cameOn}: Task) => dueOn ?? cameOn ?? ''

@@ -28,7 +28,10 @@ const schedule = link('home.shortcut.schedule', 'calendar', '/audit/schedule', '
 const agencyAudits = link('home.shortcut.agencyAudits', 'briefcase', '/audits', 'read', 'AuditNotice')
 const assignments = link('home.shortcut.assignments', 'gavel', '/assignments', 'answer', 'ResolutionTask')
 const allMeetings = link('home.shortcut.meetings', 'calendar', '/meetings', 'read', 'Meeting')
-/** Opens the agenda of the reader's next meeting, or the list of meetings if none is called. */
+/**
+ * The shortcut to the agenda of the user's next meeting. If no meeting has been convened, it links to the list of
+ * meetings.
+ */
 const meetings: Shortcut = {
   ...allMeetings,
   href(caller, tasks) {

@@ -42,7 +42,7 @@ const pathOf = (href: string) => href.replace(/[?#].*/, '')
 
 const addressOf = ({href, form = href}: Task) => form
 
-/** The entry of the navigation under which a task is counted. */
+/** Finds the navigation menu entry whose task counter includes a task with this URL. */
 export const findTaskNavEntry = (href: string, entries: readonly NavEntry[]): NavEntry | null =>
   findNavEntry(pathOf(href), entries)
 
@@ -116,16 +116,16 @@ export const navCountsMiddleware = (deps: Deps): Middleware =>
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
       const queue = cacheNavCounts(ctx, deps, (await collectAvailableTasks(deps, caller)).tasks)
-      // Signing in also counts as a change, but leads to no suggestion because it sets neither a flash message nor
-      // `sentTo`.
+      // Suggest a next task only after the user has saved a form. `followsChange` is also true just after sign-in, so a
+      // flash message or a recorded form path (`sentTo`) is required.
       if (hasFlash(ctx) || (followsChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
     }
     return next()
   }
 
 /**
- * Middleware that marks the empty inboxes for the navigation. Other people fill an inbox, so the user's own changes do
- * not invalidate this cache.
+ * Middleware that finds which of the user's inboxes are empty, so that the navigation menu can hide them. The result is
+ * cached. Items reach an inbox through other users' actions, so the user's own changes do not clear the cache.
  */
 export function hideEmptyInboxes(deps: Deps): Middleware {
   const cache = new Map<string, {paths: ReadonlySet<string>; until: number}>()

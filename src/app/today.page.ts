@@ -38,9 +38,15 @@ export type TodayReader = {actor: Actor; today: Day; lang: Lang; t: Translate}
 type TodayData = {
   tasks: readonly Task[]
   entries: readonly NavEntry[]
-  /** The addresses of the first steps that are still open. A task that only repeats such a step is left out. */
+  /**
+   * The URLs of the unfinished items in the setup checklists. A task that only duplicates such an item is left out of
+   * the queue.
+   */
   openSteps: readonly string[]
-  /** The entry of the navigation whose count the reader has opened, or null for the whole queue. */
+  /**
+   * The navigation menu entry whose task counter the user clicked. Only that entry's tasks are shown; null shows all
+   * tasks.
+   */
   counted: NavEntry | null
 }
 

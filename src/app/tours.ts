@@ -1,5 +1,6 @@
-// The demo's four tours. Each step looks up its record when it is opened, and leads to a list if that record is gone.
-// A fragment scrolls to the part that the step describes. New steps are appended, because a step's number is its address.
+// The demo's four guided tours. Each tour step links to a demo record, or to a list if that record no longer exists,
+// and scrolls to the part that it describes. Add new steps at the end of a tour, because a step's number is part of its
+// URL.
 import type {Deps, Module} from '#core'
 import {notFound} from '#lib'
 import {type DefinePages, setTourStep, type Tour} from '#web'

@@ -14,7 +14,10 @@ type CorrectionTarget = {id: string; parentId?: string; version: number | null}
 export type ReasonOnlyInput = {reason: string}
 
 type CorrectionOptions<Row, Input, Result, Parent> = {
-  /** Which version number the form submits: the parent record's, or none. The default is the row's own version. */
+  /**
+   * Which version number the form submits to detect concurrent edits: the parent record's version, or none. By default
+   * the form submits the version of the row being fixed.
+   */
   version?: 'parent' | 'none'
   /**
    * Checks that the row may be corrected or withdrawn. Runs before the form opens, and again on the locked row.
@@ -43,7 +46,10 @@ type RowWriter<Row> = {
   remove(tx: Tx, row: Row, verb: string, more: {reason?: string}): Promise<void>
 }
 
-/** How the row is locked, which also checks the permission. A declaration uses exactly one of these alternatives. */
+/**
+ * The ways to lock the row that is being corrected or withdrawn. Locking also checks the caller's permission. Each
+ * correction or withdrawal uses exactly one of these ways.
+ */
 type LockStrategy<Row, Action, Parent> =
   /** For an entity: the action that the caller needs permission for. */
   | {action: Action}

@@ -18,7 +18,7 @@ export interface Deps extends TxDeps {
   modules: Module[]
   /** The names of the modules that the office has switched off. Inside a transaction, pass `tx.db`. */
   modulesOff(db?: Reader): Promise<string[]>
-  /** The ability of an actor today. Inside a transaction, pass `tx.db`. */
+  /** Loads the permissions that an actor has today. Inside a transaction, pass `tx.db`. */
   abilityOf(actor: Actor, db?: Reader): Promise<Ability>
 }
 

@@ -35,11 +35,17 @@ export interface RecordKind {
    * visible.
    */
   fields?(ability: Ability, row: {subjectId: string; unitId: string | null}): (field: string) => boolean
-  /** A field that events omit but their reasons may mention. Only users who may read this field see the reasons. */
+  /**
+   * A restricted field whose value is left out of audit events, but which a user might mention in the reason typed for
+   * a change. These reasons are shown only to users who may read the field.
+   */
   reasonField?: string
   /** Loads the names of records by ID in one query. Pass only the IDs of records that the user may read. */
   names?(db: Reader, ids: string[], lang: Lang): Promise<Map<string, string>>
-  /** For units: their names on a letterhead, where a group stands under the name of its office. */
+  /**
+   * For organisational units only: loads the name to print on each unit's letterhead. A group within an office is
+   * printed under the name of that office.
+   */
   letterheads?(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>>
   /** For units: returns the title of the unit's head, or null if it is unknown. */
   headTitle?(db: Reader, id: string, name: string): Promise<string | null>
@@ -54,6 +60,9 @@ export interface RecordKind {
    * history.
    */
   routine?: string[]
-  /** For records whose events nobody may read: the entity part of their event types, which filters then leave out. */
+  /**
+   * Set for private records whose audit events nobody may read. The value is the part of their event types that names
+   * the entity. The audit trail's filters do not offer these event types.
+   */
   personal?: string
 }

@@ -61,7 +61,10 @@ export type Tx = {
  */
 export type Listener = EventFilter & {listen(tx: Tx, events: readonly RecordedEvent[]): Promise<void> | void}
 
-/** The subjects whose changes a listener handles; by default every event. */
+/**
+ * Limits an event listener to changes of the record types named in `hears`. Without `hears`, the listener receives
+ * every event.
+ */
 export type EventFilter = {hears?: readonly string[]}
 
 export const filterListenerEvents = (
@@ -80,7 +83,10 @@ export type TxDeps = {
   clock: Clock
   keys: Keys
   listeners: Listener[]
-  /** Set while the example province is written. Returns `Payload.storyAt` for the events that are written at `at`. */
+  /**
+   * Set only while demo data is generated. Given the real time `at` of an audit event, returns the fictional time that
+   * the demo displays for it (`Payload.storyAt`).
+   */
   storyInstantOf?(clock: Clock, at: string): string | undefined
 }
 
@@ -102,8 +108,8 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
   const written = new Set<string>()
   const db = raw.withPlugin(trackWrittenTables(written)) as Writer
   const {actor, ability} = caller
-  // Remember whether the clock was suspect at the start. The transaction's date and IDs stem from that time, even if
-  // the date is confirmed before it ends.
+  // Remember whether the system clock was suspected to be wrong when the transaction began. The transaction's date and
+  // IDs come from that clock reading, so they remain suspect even if someone confirms the date in the meantime.
   const beganInDoubt = hasClockLeapt()
   const now = deps.clock.now()
   const at = deps.clock.inTrail?.() ?? now
@@ -249,7 +255,10 @@ function writtenTable(node: RootOperationNode): string | null {
 const getTableName = (node: OperationNode | undefined): string =>
   node && TableNode.is(node) ? snakeCase(node.table.identifier.name) : 'a table'
 
-/** Claims a submission id. @throws Refusal conflict for a repeated one, with the location of the first result */
+/**
+ * Stores the one-time ID of a form submission, so that the form cannot take effect twice.
+ * @throws Refusal conflict if the ID was already used, with the URL that the first submission led to
+ */
 async function claimSubmission(db: Writer, tx: Tx, submission: string): Promise<void> {
   try {
     await db

@@ -33,7 +33,10 @@ export type EventOptions<T extends TableName> = {
    * another name.
    */
   as?: {readonly [K in keyof Database[T]]?: string}
-  /** Columns that identify a row among others in the same history, so every change logs them. */
+  /**
+   * Columns that are included in every change event even if they did not change. A parent record's history covers many
+   * child rows, and these columns show which row an event is about.
+   */
   known?: readonly (keyof Database[T])[]
   /**
    * Formatters for columns whose stored value would be unreadable in the trail, such as a weight in hundredths of a
@@ -62,8 +65,8 @@ const textLength: ColumnFormatter = (text) => String(text).length
 /** Columns omitted from an event's payload, because the event row has its own columns for this information. */
 const metadataColumns = ['id', ...automaticColumns]
 /**
- * Location columns, which are omitted from the payload of a new row. When a record moves, the old and new values are
- * logged.
+ * The columns that say where a record belongs. The audit event for a new row omits them, but a later change logs their
+ * old and new values.
  */
 const locationColumns = ['unitId', 'provinceId']
 
@@ -237,7 +240,11 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
 
     change,
 
-    /** Updates the locked row, with who recorded it and when, or adds it if there is none. @returns its id */
+    /**
+     * Updates the locked row `existing`, or inserts a row if `existing` is undefined. In both cases the current user
+     * and time are stored as who recorded the row and when.
+     * @returns the row's ID
+     */
     async put(tx: Tx, existing: Row | undefined, input: NewRow<T>, verb: string, more?: EventExtras): Promise<string> {
       if (!existing) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)

@@ -38,8 +38,8 @@ function pastClock(day: Day): Clock {
 }
 
 /**
- * Returns the timestamp that a record's history should show when an event's real timestamp `at` is not on the demo
- * scenario's date. Otherwise returns undefined.
+ * Returns the timestamp to display for a backdated demo event. `at` is the real time at which the event was written,
+ * and `clock` holds the simulated date. Returns undefined if `at` already falls on the simulated date.
  */
 export function scenarioTimestamp(clock: Clock, at: string): string | undefined {
   const day = clock.today()

@@ -12,7 +12,10 @@ const readDataFile = (name: string) => readFileSync(new URL(`data/${name}`, impo
 const readRomanisedNames = (): {firstNames: Romanisations; surnames: Romanisations} =>
   JSON.parse(readDataFile('romanised-names.json').toString())
 
-/** Mukda has no English ranks, so the few reserve officers get a civilian title. */
+/**
+ * Mukda has no English translations of military ranks, so the English example gives reserve officers a civilian title
+ * instead.
+ */
 const titles: Romanisations = {
   นาย: 'Mr',
   นาง: 'Mrs',

@@ -1,7 +1,10 @@
 // Detects implausible jumps (leaps) of the system clock. The state is global, because a process has only one clock.
 import {Refusal} from './refusal.ts'
 
-/** The largest forward jump of the clock that is still trusted. It is longer than any office holiday. */
+/**
+ * The largest forward jump of the system clock that is still trusted. It is longer than any office holiday, so a server
+ * that was switched off over a holiday is not suspected of having a wrong clock.
+ */
 const maxAheadMs = 35 * 86_400_000
 
 /**

@@ -47,7 +47,8 @@ export function systemClock(): Clock {
     now,
     inTrail: trustedInstantAfterLeap,
     today() {
-      // Use the trusted time, so that a clock jump cannot start, end or revive a role, or put a wrong date on a record.
+      // Use the last trusted time if the system clock has jumped. A wrong date would otherwise activate or expire
+      // users' role assignments, and be stored on records.
       const local = trustedNow() + bangkokAhead
       const since = local - (local % dayMs)
       if (since !== known.since) known = {since, day: new Date(local).toISOString().slice(0, 10)}

@@ -7,9 +7,9 @@ export const sumCounts = (counts: readonly SuppressibleCount[]) =>
   counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
 /**
- * Replaces counts below `minCount` with null, in a list whose total is known. The suppressed counts add up to at least
- * `minCount`, unless all are suppressed. Zeros are suppressed with them, so that a blank does not imply a non-zero
- * count.
+ * Hides small counts for privacy by replacing those below `minCount` with null. Readers know the total and can work out
+ * the sum of the hidden counts, so more counts are hidden until that sum reaches `minCount` or none is left. Zeros are
+ * hidden along with the small counts, so that a blank does not reveal that the count is at least 1.
  */
 export function suppressSmallCounts(counts: readonly SuppressibleCount[], minCount: number): SuppressibleCount[] {
   const places = [...counts.keys()]

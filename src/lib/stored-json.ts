@@ -39,7 +39,7 @@ export function frozenJsonReader<T>(name: string, schema: ZodType<T, T>): (json:
 }
 
 /**
- * The type `Written` itself, which compiles only if the schema accepts every value of that type. Use it where the
- * writer's type cannot be derived from the schema, such as a frozen copy of a table's row.
+ * A compile-time check that the Zod schema accepts every value of the type `Written`. The result is `Written`
+ * unchanged. Use it when the type of stored JSON cannot be derived from its schema, as with a snapshot of a table row.
  */
 export type AcceptedBy<Schema extends ZodType, Written extends input<Schema>> = Written

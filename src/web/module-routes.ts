@@ -47,7 +47,10 @@ export async function loadModuleRoutes(deps: Deps, modules = deps.modules): Prom
 
 type ReadPages = () => Promise<{router: Router; dispatch: Middleware<RequestState>}>
 
-/** Lazily loaded routes by the first segment of their paths. Segments of the same modules share one router. */
+/**
+ * The functions that load routes on demand, keyed by the first segment of the URL path. Path segments that are served
+ * by the same set of modules share one router.
+ */
 function groupPagesBySegment(deps: Deps): Map<string, ReadPages> {
   const byModules = new Map<string, ReadPages>()
   const bySegment = new Map<string, ReadPages>()

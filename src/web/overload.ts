@@ -46,8 +46,9 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
   let patientUntil = 0
 
   /**
-   * Yields until all pending connections are accepted. Node.js accepts one per event loop turn, and the wait of
-   * unaccepted connections could not be measured.
+   * Yields to the event loop until all pending connections are accepted. Node.js accepts only one connection per turn.
+   * A request's waiting time is measured from when it is accepted, so a backlog of unaccepted connections would hide an
+   * overload.
    */
   async function takeInArrivals(): Promise<void> {
     const until = performance.now() + maxAcceptMs

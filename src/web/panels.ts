@@ -3,9 +3,9 @@ import {type Caller, type Deps, listEnabledModules} from '#core'
 import type {Lang} from '#thai'
 
 /**
- * A section that one module adds to the record page of a module it depends on. `view` is the partial that renders
- * `model`; API clients identify panels by it, so a released partial must keep its name. `tab` must be one of the page's
- * tabs, and every tabbed page also has a place for panels without a `tab`.
+ * A section that one module adds to another module's record page. `view` names the partial template that renders
+ * `model`. API clients identify panels by that name, so it must not change after a release. `tab` names the page's tab
+ * in which the panel appears; without it, the panel goes in the page's default place.
  */
 export type Panel = {view: string; model: object; tab?: string}
 

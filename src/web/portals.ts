@@ -14,7 +14,10 @@ export type Portal = {
   label: string
   isOpen(deps: Deps): Promise<boolean>
   read(): Promise<DefinePages>
-  /** Finds the submission that has this receipt code, so that another portal can direct its sender to this one. */
+  /**
+   * Looks up a public submission to this portal by the hash of its receipt code. If a visitor enters the code on the
+   * wrong portal, that portal uses this lookup to send the visitor here.
+   */
   senderOf?(db: Reader, receiptHash: string): Promise<object | undefined>
 }
 

@@ -73,7 +73,7 @@ test.serial('the commands seed the units, import the personnel workbook and run 
 })
 
 once(
-  'an import with open questions exits with 1; answers from a file resolve them and are saved, except in a dry run',
+  'an import with ambiguous values exits with 1; an answers file resolves the values, and its answers are remembered unless it is a dry run',
   async (t) => {
     const {run, folder} = await commandLine(t)
     await run('seed')
@@ -197,7 +197,7 @@ once(
   },
 )
 
-once('with a seal file, both `trail verify` and the standalone script detect a rewritten audit trail', async (t) => {
+once('given a saved hash of the audit trail, both `trail verify` and the standalone script detect that the trail was rewritten', async (t) => {
   const {runIn, folder, url} = await commandLine(t)
   const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
   const deps = depsWithDatabase(openDatabase(url), {

@@ -196,7 +196,7 @@ onceOf(test)(
   },
 )
 
-test('a 30-day shutdown needs no clock confirmation; a backward jump does, and a command confirms it while the server runs', async (t) => {
+test('restarting after 30 days needs no confirmation of the date, but a clock set backwards must be confirmed, which a CLI command can do while the server runs', async (t) => {
   const {db, env, move, start, run, isApplied, ...people} = await officeAtWork(t)
   mkdirSync(env.BACKUP_DIR)
   for (let year = 2569; year < 2669; year++) writeFileSync(join(env.BACKUP_DIR, `mukda-${year}-01-01.backup`), '')

@@ -26,7 +26,7 @@ test('a second demo start reuses the prepared copy and discards the changes of t
   t.deepEqual(readdirSync(folder).sort(), ['mukda.db', 'prepared', 'secret'])
 })
 
-test('a prepared copy that is half-written or has another fingerprint is deleted and not used', async (t) => {
+test('cached demo data that is incomplete or has an outdated cache key is deleted and rebuilt', async (t) => {
   const folder = folderFor(t)
   await resetDemoData(folder, 'one', writing('first'))
   const interrupted = async (into: string) => {
@@ -39,7 +39,7 @@ test('a prepared copy that is half-written or has another fingerprint is deleted
   t.deepEqual(readdirSync(join(folder, 'prepared')), ['two'])
 })
 
-test('the fingerprint changes with the date and with any file of the program', (t) => {
+test('the cache key of the demo data changes when the date or any source file changes', (t) => {
   const root = folderFor(t)
   const folders = ['src', 'migrations', 'rules', 'views']
   for (const folder of folders) mkdirSync(join(root, folder, 'inner'), {recursive: true})

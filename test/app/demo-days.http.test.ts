@@ -23,7 +23,7 @@ async function columnsAfterToday({db, clock}: Deps): Promise<string[]> {
 }
 
 onceOf(test)(
-  'the example data is complete on the first day of the fiscal year, and when Songkran delays an inquiry',
+  'the example data is seeded completely when today is the first day of the fiscal year, and when the Songkran holidays delay a disciplinary inquiry',
   async (t) => {
     t.timeout(900_000)
     for (const today of ['2026-10-01', '2027-08-28']) {

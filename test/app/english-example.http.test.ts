@@ -90,7 +90,7 @@ slow(test)('the audit trail list and the event page show an example event’s fi
 })
 
 slow(test)(
-  'the history of the external assessment does not show the translation of its steps as an edit',
+  'in the English demo, an external assessment’s history shows no edit that changes its preparation steps from Thai to English',
   async (t) => {
     const client = await (await englishDemo(t)).as('chief-auditor')
     const {location} = await client.get(tourStepPath('chief-auditor', 8))
@@ -100,7 +100,7 @@ slow(test)(
   },
 )
 
-slow(test)('each finding on late delivery names a stage that is in the sample of its audit', async (t) => {
+slow(test)('each example finding about late delivery refers to a construction stage that its audit actually sampled', async (t) => {
   const {deps} = await englishDemo(t)
   const rows = await deps.db
     .selectFrom('finding')

@@ -11,7 +11,7 @@ const stepsOf = async (client: Client): Promise<Step[]> =>
   (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
 const ticksOf = async (client: Client) => (await stepsOf(client)).map(({isDone}) => Number(isDone)).join('')
 
-test('in a new office the auditor, HR officer and secretary each get their own first steps, and every link opens', async (t) => {
+test('in a new office the auditor, HR officer and secretary each get their own getting-started checklist, and all its links work', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t)
   const {named} = await addUnits()
   const province = named('จังหวัดยโสธร').id
@@ -31,7 +31,7 @@ test('in a new office the auditor, HR officer and secretary each get their own f
   t.deepEqual(await ticks(), ['100000', '110', '000'])
 })
 
-test('first steps are marked done automatically, disappear when all are done, and then cause no queries', async (t) => {
+test('getting-started items are ticked automatically, and the completed checklist disappears and runs no more queries', async (t) => {
   const {deps, as, start, addUnits} = await newOffice(t)
   await start()
   const province = (await addUnits()).named('จังหวัดยโสธร').id

@@ -38,7 +38,7 @@ test('the home page groups tasks into pending work, count tiles and links', asyn
   t.is((await client.get('/?lang=en')).status, 200)
 })
 
-test('the JSON keeps each single task in the field where it was first released: `days` or `awaits`', async (t) => {
+test('for backward compatibility, the home page’s JSON lists each task type under the same field as earlier releases, either `days` or `awaits`', async (t) => {
   const keys = ['course.task', 'minutes.tile', 'minutes.remarkTile', 'personnel.first.units', 'health.first.key']
   const tasks = keys.map((key) => ({label: {key}, href: key}))
   const deps = await testDeps(t, {modules: [home, telling('one', async () => tasks)]})

@@ -74,7 +74,7 @@ test('the export of resolutions applies the current search, and returns 404 to u
   for (const path of ['/resolutions', '/resolutions/tasks']) t.is((await head.get(`${path}/export.xlsx`)).status, 404)
 })
 
-test('positions of government employees are counted as having no level, and not as unrecorded', async (t) => {
+test('when positions are counted by level, government employees’ positions are grouped under “no level” instead of “not recorded”', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()

@@ -20,7 +20,7 @@ async function office(t: ExecutionContext) {
   return {runIn, writeIn, contents, folder, otherFolder}
 }
 
-onceOf(test)('from the wrong folder no command creates a database or replaces a file', async (t) => {
+onceOf(test)('a command that is run from the wrong folder neither creates a database nor overwrites its output file', async (t) => {
   const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
   await runIn(folder, 'import', 'officials', resolve('src/example/data/officials-mukdahan.xlsx'))
   for (const command of allCommands) t.is((await writeIn(folder, command)).code, 0)

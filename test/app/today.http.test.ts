@@ -177,7 +177,7 @@ test('finishing a task offers the next task of the same type, and an unrelated c
   t.notRegex((await client.get('/a/saved')).text, /next-task/)
 })
 
-test('a summary count is not listed as another task, and tasks beyond the first five are collapsed but still on the page', async (t) => {
+test('the Today page does not duplicate tasks with their summary count, and puts tasks after the fifth in a collapsed section', async (t) => {
   const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
   const counts = [count('/counted', {notice: 'none', count: 7})]
   const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => [...tasks, ...counts])})

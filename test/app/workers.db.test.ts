@@ -26,7 +26,7 @@ quick(test)('PROCESSES defaults to 1, and a higher value requires a database ser
 })
 
 onServer(test)(
-  'a session’s requests always go to the same worker, and are still served while that worker is replaced',
+  'a session’s requests always go to the same worker process, and continue to be answered while that process is restarted',
   async (t) => {
     t.timeout(120_000)
     const DATA_DIR = tempFolder(t)

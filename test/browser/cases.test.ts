@@ -107,7 +107,10 @@ async function office(t: ExecutionContext) {
       await submit(officer, typed)
       docket = pathOf(officer)
     },
-    /** Asserts that the docket is final, has no next step, and has no breached, undecided or due rule. */
+    /**
+     * Asserts that the disciplinary case is finished: its status is final, no further action is offered, and no
+     * compliance rule is violated, undecided or due.
+     */
     async isFinal() {
       await checkSecretRecords(deps, {})
       await officer.goto(docket)
@@ -207,7 +210,7 @@ test.serial(
   },
 )
 
-test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', async (t) => {
+test.serial('a finding by the National Anti-Corruption Commission leads to dismissal without a separate inquiry', async (t) => {
   const {enter, take, takeOther, fileOf, isFinal} = await office(t)
   const accused = 'สุภาพร ภูมาสุข'
   const matter = {title: 'ยักยอกค่าธรรมเนียม', category: 'corruption', what: 'ส่งรายงานการไต่สวนและมติชี้มูล'}

@@ -10,7 +10,7 @@ import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
 
-test.serial('the HR officer closes the year’s ethics and ITA duties, producing six pages', async (t) => {
+test.serial('the HR officer closes the year’s ethics and transparency checklists, and publishes at least six disclosure pages that Mukda generates', async (t) => {
   const {as, visitor, deps} = house()
   deps.clock = fixedDateClock('2027-09-28')
   const page = await as('hr-officer', {viewport: {width: 375, height: 700}})

@@ -35,7 +35,7 @@ async function take(page: Page, path: string, go: string, typed: Record<string, 
   await fillAndSubmit(page, typed)
 }
 
-/** Opens the proposed version of a finding as the second person, and issues it. */
+/** Opens a proposed revision of a finding as a user other than its author, and issues the revision. */
 async function issue(page: Page, finding: string): Promise<void> {
   await page.goto(finding)
   await page.locator('main .notice a[href*="/editions/"]').click()

@@ -6,9 +6,9 @@ import {setUpBrowserApp} from './support.ts'
 import {crawlPages} from './walk.ts'
 
 /**
- * Returns an element's tag with its `data-` attributes, or an empty array if it has none. Scripts act on such an
- * element only after a real page load. `data-label`, which most tables have, is ignored because only the stylesheet
- * uses it.
+ * Returns an element's tag with its `data-` attributes, or an empty array if it has none. These attributes mark
+ * elements that scripts initialise, so their page must be tested with a real page load. `data-label` is ignored,
+ * because only the stylesheet uses it.
  */
 function scriptedElementOf(kind: string): string[] {
   const [tag, ...marks] = kind.split(' < ')[0]?.split(' ') ?? []
@@ -26,8 +26,8 @@ export function defineEveryPageTests(lang: 'th' | 'en'): void {
   const opened = new Set<string>()
   const seen = new Set<string>()
   const scripted = new Set<string>()
-  // The extra content that the governor sees is in the documents themselves, whichever the language, so one crawl is
-  // enough.
+  // The governor's account is crawled in Thai only. It adds only official documents, which are the same in both
+  // interface languages.
   const accounts = [
     'admin',
     'hr-head',
@@ -49,8 +49,8 @@ export function defineEveryPageTests(lang: 'th' | 'en'): void {
         const hasNew = kinds.length > 0
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
-        // A real page load with axe takes four times as long, so it is done only once for each element that scripts act
-        // on.
+        // Loading a page for real and running axe on it is four times slower than injecting its HTML. A real load is
+        // therefore used only if the page has a kind of scripted element that has not been tested yet.
         const known = scripted.size
         for (const element of kinds.flatMap(scriptedElementOf)) scripted.add(element)
         const isWhole = isFirst || scripted.size > known

@@ -115,7 +115,8 @@ test.serial(
     await send(hr)
 
     await governor.reload()
-    // 330 out of 400 scores 3.5 points, and 32 cases score 3.4 against the half-year targets.
+    // The expected 3.46 is the weighted mean of two indicators against their half-year targets: a disbursement of 330
+    // out of 400 scores 3.5, and a count of 32 cases scores 3.4.
     t.regex(await governor.locator('main').innerText(), /3\.46\s+จาก 5 คะแนน · รอบ 6 เดือน รอตรวจ/)
     t.is(await governor.locator('#agencies').getByText('รอบ 6 เดือน ตรวจแล้ว').count(), 3)
     await governor.goto(`${province}/reports/6/print`)

@@ -19,7 +19,7 @@ const doubles = ['A1', 'A1', 'B1', 'B2', 'C1', 'C2'].map((reference, at) => ({
   amount: 20_000_00 + (at >> 1) * 1_500_00,
 }))
 
-test('an auditor drafts a finding from the priority rows, explains two flagged items, updates the working paper and revokes an explanation', async (t) => {
+test('on a ledger’s test results, an auditor can draft a finding, explain flagged payments, update the working paper and revoke an explanation', async (t) => {
   const rows = [...ordinary, ...doubles].map((row, at) => ({...row, number: `PV-${at + 1}`}))
   const {deps, auditor, address} = await ledgerInFieldwork(t, 'payments', rows)
   await auditor.client.post(`${address}/tests`)

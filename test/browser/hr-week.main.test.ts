@@ -87,7 +87,7 @@ async function drafted(page: Page, kind: string, subject: string, effectiveOn: s
   return new URL(page.url()).pathname
 }
 
-test.serial('positions imported from a workbook appear in the establishment table', async (t) => {
+test.serial('positions imported from a workbook appear in the table of authorised positions', async (t) => {
   const post = {kind: 'ข้าราชการ', title: 'นักวิชาการแรงงาน', positionType: 'วิชาการ', unitId: labour}
   const of = {levelLow: 'ปฏิบัติการ', levelHigh: 'ชำนาญการ', ministry: 'กระทรวงแรงงาน', department: 'สป.รง.'}
   const rows = ['91', '92'].map((number) => ({...post, ...of, number}) as Record<string, string>)
@@ -185,7 +185,7 @@ test.serial('an official requests a correction with evidence, and HR corrects th
 })
 
 test.serial(
-  'a deputy governor signs an acting order on delegated authority, and the unit’s page shows its acting head',
+  'after a deputy governor signs an order appointing an acting unit head on the governor’s behalf, the unit’s page shows the acting head',
   async (t) => {
     const hr = await as('hr')
     const delegation = await drafted(hr, 'มอบอำนาจให้ปฏิบัติราชการแทน', 'มอบอำนาจให้รองผู้ว่า', '18/1/2570')

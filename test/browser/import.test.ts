@@ -99,7 +99,7 @@ test.serial('an import can be undone as long as no one has changed its rows', as
 })
 
 test.serial(
-  'HR imports a workbook in the office’s own layout by answering two questions, closing the page in between',
+  'HR imports a workbook with non-standard headings and values by answering two mapping questions, and closing the page loses no answer',
   async (t) => {
     const {headings, rows} = await readCleanTable(formFile('07-levels-abbreviated.xlsx'))
     const kept = {

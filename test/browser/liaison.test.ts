@@ -15,7 +15,7 @@ const house = setUpBrowserApp({
 })
 
 test.serial(
-  'HR compares the register with a DPIS export, adopts one value from it, and marks another as entered in DPIS',
+  'HR compares the personnel register with an export from the national HR system (DPIS), adopts one differing value, and marks another as corrected in DPIS',
   async (t) => {
     const page = await house().holding(cookie)
     await page.goto('/personnel/liaison')

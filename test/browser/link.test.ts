@@ -15,7 +15,7 @@ async function send(page: Page, leadsTo = /links\/\w{26}$/) {
 }
 
 test.serial(
-  'on phones, a district returns a referral after a reminder, and the responsible agency then answers it',
+  'on phones, a district office sends back a petition that was wrongly referred to it, and the correct agency then answers the petition',
   async (t) => {
     const {officer, contact, as, land, night, linkAt, sorted} = await linkOffice(t)
     async function phoneOf({url, cookie}: Client) {

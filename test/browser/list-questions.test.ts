@@ -40,7 +40,7 @@ async function ask(
 const linkNamed = (main: Locator, name: string) => main.getByRole('link', {name, exact: true})
 const countHeadings = (page: Page) => page.locator('.list-counts thead th').allInnerTexts()
 
-/** Opens the list that the first count links to, and asserts that the number of rows equals the count. */
+/** In a table of totals by group, clicks the first total and asserts that the resulting list has that many rows. */
 async function openFirstCount(t: ExecutionContext, page: Page): Promise<Locator> {
   const link = page.locator('.list-counts tbody td a').first()
   const count = Number(await link.innerText())
@@ -57,7 +57,7 @@ test.serial('HR finds the vacant posts by level within five clicks', async (t) =
   for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /ว่าง/)
 })
 
-test.serial('a secretary finds the overdue tasks of resolutions by agency within five clicks', async (t) => {
+test.serial('within five clicks, a secretary gets each agency’s number of overdue action items from committee resolutions', async (t) => {
   const page = await ask(t, 'secretary', '/meetings', (main) =>
     ['ทะเบียนมติ', 'งานตามมติ', 'งานเกินกำหนด แยกตามหน่วยงาน'].map((name) => linkNamed(main, name)),
   )

@@ -112,7 +112,7 @@ test.serial(
 )
 
 test.serial(
-  'when a district’s answer reveals misconduct, the whole matter is handed over to HR and hidden from the centre',
+  'when a district’s answer to a petition reveals staff misconduct, the petition is transferred to HR and the complaints centre can no longer read it',
   async (t) => {
     const office = await sentOn(t, 'รังวัดช้าจนเสียนา')
     const {deps, centre, address: path, link, linkAt, contact, officer, head, chief, governor, as} = office

@@ -209,7 +209,10 @@ async function enterAgreement(hr: Page) {
   return path
 }
 
-/** Records a docket step. A step with a signed scan (`file`) is recorded from paper, with the form's default signer. */
+/**
+ * Records a procedural step of a complaint or disciplinary case. If `file` holds a signed scan, the step is recorded as
+ * already signed on paper, by the signer that the form suggests.
+ */
 async function takeStep(hr: Page, docket: string, kind: string, typed: Typed, file?: typeof scan) {
   await open(hr, docket, new RegExp(`/steps/new/${kind}`))
   if (file && kind !== 'order-served') await followLinkTo(hr, 'paper=1')

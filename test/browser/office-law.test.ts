@@ -37,7 +37,7 @@ const house = setUpBrowserApp({
 const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', {name}).first().click()
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
 
-test.serial('a forecast breach is assigned to an officer, who prevents it', async (t) => {
+test.serial('a rule violation that is predicted for the next 90 days is assigned to an officer, who prevents it', async (t) => {
   const governor = await house().holding(cookies.governor)
   await governor.goto('/overview')
   await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')

@@ -51,7 +51,7 @@ test.serial(
 )
 
 test.serial(
-  'one form creates the account setup slips for whole offices, and HR confirms the heads’ roles from a signed order',
+  'one form creates printable account invitations for all staff of an office, and HR confirms the unit heads’ roles by citing a signed order',
   async (t) => {
     const {deps, holding} = house()
     const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))

@@ -53,7 +53,7 @@ test.serial(
       const [name = '', ...value] = (cookie ?? '').split('=')
       await context.addCookies([{name, value: value.join('='), url}])
       collectBrowserErrors(context, complaints, {scripts: true, refusals: false})
-      // Turns off scroll anchoring, which the iPhone's browser lacks.
+      // Turns off scroll anchoring to simulate the iPhone's browser, which does not support it.
       await context.addInitScript(
         `addEventListener('DOMContentLoaded', () => { document.body.style.overflowAnchor = 'none' })`,
       )

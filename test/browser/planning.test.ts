@@ -212,7 +212,7 @@ test.serial(
 )
 
 test.serial(
-  'the plan’s table uses the full width at 1280 pixels with the capacity panel below it, and beside it on a wider screen',
+  'the audit plan’s capacity panel is below the table on a 1280-pixel screen, and beside the table on a wider screen',
   async (t) => {
     const page = await house().as('chief-auditor', {viewport: {width: 1280, height: 900}})
     await page.goto('/audit/plans')

@@ -6,7 +6,7 @@ import {mainHeading, openActionsMenu, textboxByLabel} from './user-actions.ts'
 const house = setUpBrowserApp()
 
 test.serial(
-  'an assigned breach appears on Today, is explained, and gets an exception that is recorded from a signed document',
+  'an officer opens an assigned rule violation from the Today page, explains it, and records an exception that was approved on paper',
   async (t) => {
     const page = await house().as('hr-officer')
     await page.goto('/')

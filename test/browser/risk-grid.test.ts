@@ -59,7 +59,7 @@ test.serial(
 )
 
 test.serial(
-  'in the scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a second tab reports the conflict',
+  'in the risk scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a conflicting edit in a second tab shows an error',
   async (t) => {
     const {as} = house()
     const page = await as('auditor')

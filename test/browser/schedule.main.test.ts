@@ -49,7 +49,8 @@ test.serial(
     const before = await slots()
 
     deps.clock.today = () => '2027-11-10'
-    // Marks the earlier engagements as started, because their days before the sick leave would otherwise count as unused.
+    // Marks the audits scheduled before the sick leave as started. Otherwise the scheduler would treat their past days
+    // as work that was never done.
     const begun = before.flatMap(({engagementId, fromDay}) => (fromDay < '2027-11-10' ? engagementId : []))
     await deps.db.updateTable('engagement').set({startedOn: '2027-10-01'}).where('id', 'in', begun).execute()
     await page.getByText('เพิ่มเติม').click()
@@ -202,7 +203,7 @@ test.serial(
 )
 
 test.serial(
-  'moving a past slot of an audit with a final report requires a confirmation that shows the old dates',
+  'moving an auditor’s past assignment after the audit’s final report asks for confirmation and shows the old dates',
   async (t) => {
     const {deps, page, panel, head, drag, slotsAfter} = await chartOfNovember(t)
     deps.clock.today = () => '2027-11-29'

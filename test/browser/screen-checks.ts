@@ -44,8 +44,9 @@ const contentOnly = `{
 type Layout = {html: string | undefined; on: 'phone' | 'desk'; leave: 'all' | 'content' | 'nothing'}
 
 /**
- * Renders `html` (by default the current page) fully expanded, and on a phone returns any horizontal overflow.
- * Everything runs in one script, so that the browser lays the page out once and paints only what `leave` keeps.
+ * Renders `html` (by default the current page) with all collapsed sections open and, for a phone screen, returns any
+ * horizontal overflow. `leave` selects how much of the page remains for later checks. All of this runs in one script,
+ * so that the browser computes the layout only once.
  */
 export const renderAndFindOverflow = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
   page.evaluate(`(() => {

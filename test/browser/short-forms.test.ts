@@ -31,7 +31,7 @@ for (const width of [1366, 375])
     },
   )
 
-test.serial('fields appear only when they apply, without scripts too', async (t) => {
+test.serial('conditional form fields are shown only when the related option is selected, even with JavaScript disabled', async (t) => {
   const page = await house().as('hr-head', {javaScriptEnabled: false})
   const isShown = (name: string) => page.locator(`#f-${name}`).isVisible()
   await page.goto('/personnel/officials/new')

@@ -156,7 +156,7 @@ test.serial(
 )
 
 test.serial(
-  'during a ก.ธ.จ. meeting, the projector view and a member’s phone show the item that the secretary has open',
+  'during a Good Governance Committee meeting, the projector view and a member’s phone show the agenda item that the secretary has opened',
   async (t) => {
     const {page, member, committeeId} = await committee(t, 'good-governance', 'ก.ธ.จ.มุกดาหาร')
     const road: Item = {part: 4, title: 'ข้อเสนอแนะจากการสอดส่องโครงการถนนบ้านคำป่าหลาย', vote: 'show', hasFile: true}

@@ -144,7 +144,7 @@ async function assertClosed(t: ExecutionContext, {office: {deps}}: Awaited<Retur
 }
 
 test.serial(
-  'a small audit takes 16 forms when the auditee contact drafts the response and corrective actions follow weeks later',
+  'a small audit needs 16 form submissions when the agency’s contact drafts its response and the corrective actions are reported weeks later',
   async (t) => {
     const audit = await untilTheDraft(t)
     const {office, pageOf, chief, next} = audit
@@ -168,7 +168,7 @@ test.serial(
 )
 
 test.serial(
-  'a small audit takes 15 forms when the governor and the agency’s head have no accounts and sign on paper',
+  'a small audit needs 15 form submissions when the governor and the agency’s head have no accounts and sign on paper',
   async (t) => {
     const audit = await untilTheDraft(t)
     const {office, chief, next} = audit

@@ -11,8 +11,8 @@ import {collectBrowserErrors} from './browser-errors.ts'
 
 const patience = 20_000
 /**
- * Deliberately long, so that it only catches a page that never loads: several browsers and databases share the CPU, and
- * speed is not tested here.
+ * The timeout for browser actions. It is deliberately long, because several browsers and databases share the CPU, and
+ * it only needs to catch a page that never loads.
  */
 const navigationTimeout = 60_000
 

@@ -80,7 +80,7 @@ test.serial('the response form that an auditee opens from Today shows the findin
   t.regex(await page.locator('main .notice-title').innerText(), /QR Code/)
 })
 
-test.serial('a count in the menu opens its requests, and after deciding one the next is offered', async (t) => {
+test.serial('clicking the menu’s count of pending leave requests lists them, and deciding one request offers a link to the next', async (t) => {
   const page = await house().as('governor', {viewport})
   await page.goto('/')
   await page.locator('.rail-count[href$="/personnel/leave"]').click()

@@ -44,7 +44,7 @@ test('comparing JSON ignores the order of keys, but not the order of array items
   t.deepEqual(diffLines(lines('{"a":[]}'), lines('{"a":null}')), ['- .a: []', '+ .a: null'])
 })
 
-test('a link that leads to another record is a difference', (t) => {
+test('two responses are reported as different when a link points to a different record, even though IDs are masked', (t) => {
   t.notDeepEqual(diffLines(bodyOf(answer(`a\n${one}\n${one}`)), bodyOf(answer(`a\n${one}\n${two}`))), [])
 })
 
@@ -67,7 +67,7 @@ test('changed text, a changed status and a missing page are reported under their
   ])
 })
 
-test('a URL maps to a route and a shape that do not depend on its IDs', (t) => {
+test('a URL is matched to its route, and is reduced to a pattern with placeholders for its IDs and numbers', (t) => {
   const routeOf = routeMatcher(['/orders/{id}', '/orders/new'])
   t.deepEqual([`/orders/${one}?tab=1`, '/orders/new'].map(routeOf), ['/orders/{id}', '/orders/new'])
   t.is(toUrlShape(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')

@@ -9,8 +9,9 @@ type Visit = {user: CrawlUser; address: string}
 export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}
 
 /**
- * The maximum number of URLs of one shape to open. Every account opens one URL per route. Records in other statuses
- * have other links and forms, so a few more URLs are opened by the first account that finds them.
+ * The maximum number of URLs to open that differ only in their IDs. Every account opens one URL per route. The first
+ * account to find further such URLs opens a few of them too, because records in other statuses have other links and
+ * forms.
  */
 const perShape = 6
 const perQueryShape = 2
@@ -22,8 +23,9 @@ const guesses = 6
 const download = /^\/(assets|files)\/|[?&](as|digits)=|\.(xlsx|csv|pdf|zip|webp|json)\b/
 
 /**
- * Limits for a crawl that only looks for forms. A route is abandoned after `withoutFinds` pages that link to no new
- * route, and each page that does link to one allows `perFind` more records.
+ * Limits for a crawl that only looks for forms. The crawler gives up on a route after opening `withoutFinds` of its
+ * pages without discovering a new route. Each time a page does reveal a new route, `perFind` more pages of the same
+ * route may be opened.
  */
 const withoutFinds = 6
 const perFind = 40
@@ -32,7 +34,7 @@ const missingId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
 const searchText = 'มุกดา'
 
 export class Crawler {
-  /** The first form found for each shape of action URL. */
+  /** The first form found for each action URL. URLs that differ only in their IDs are treated as the same URL. */
   readonly forms = new Map<string, FoundForm>()
   /**
    * One form for each combination of action URL and hidden fields. The hidden fields can vary with the page or the
@@ -146,7 +148,8 @@ export class Crawler {
     if (hasRoom && this.#count(`addresses like ${toUrlShape(address)}`) === 0) return true
     const isNew = this.#count(`address ${address}`) === 0
     if (isNew && !this.#shown.has(route)) return true
-    // Other years, statuses and pages of a list lead to other records.
+    // A list is opened with several query strings, because a different year, status filter or page number shows
+    // different records.
     const isOfList = address.includes('?') && !route.includes('{')
     if (isNew && isOfList && this.#count(`addresses of ${route}`) < perRoute) return true
     // Every user opens the lists and some records of each type, because different roles are offered different forms.

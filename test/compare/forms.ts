@@ -42,7 +42,8 @@ export async function submitFoundForms(recorder: Recorder, forms: FoundForm[], r
     const request = {user: found.user, route: `POST ${routeOf(action)}`, address: action}
     sent.add(routeOf(action))
     let form = await reload(found)
-    // Hidden fields are kept, because the response would otherwise be a version error and not the field errors.
+    // The empty submission still includes the hidden fields. Without the hidden record version, the server would report
+    // an edit conflict instead of validating the fields.
     const empty = {...form, fields: form.fields.filter(({fixed}) => fixed)}
     if (await send({...request, variant: 'empty'}, empty)) {
       if (empty.fields.length === form.fields.length) continue

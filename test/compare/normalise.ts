@@ -19,15 +19,17 @@ const random: [RegExp, string][] = [
   [/\b(?:[0-9a-f]{64}|[0-9a-f]{16})\b/g, '{digest}'],
   [/\b[0-9a-f]{8}(?: [0-9a-f]{8}){3,7}\b/g, '{digest}'],
   [/(\/verify\/|^key: |^signature: )[\w-]{40,}/gm, '$1{code}'],
-  // The ID of a duty in one period, and the version of a form that edits several records, are derived from random IDs.
+  // Masks two values that are hashes of random IDs: the ID of one period of a recurring duty, and the version field of
+  // a form that edits several records.
   [/\b(20\d{4})[0-9A-Z]{12}(?=\{code)/g, '$1'],
   [/(name="version" value="|\.version: )\d{10,}/g, '$1{digest}'],
   [/(XLSX · ขนาด \(ไบต์\): )[\d,]+/g, '$1{size}'],
 ]
 
 /**
- * Collects the four-character prefixes by which short codes are recognised. Some records use the last eight characters
- * of their ID as a short code. IDs created at the same instant are sequential, so their codes share a prefix.
+ * Collects the prefixes needed to recognise short codes in a response, so that they can be masked. A short code is the
+ * last eight characters of a record's ID. The clock is frozen, so IDs are sequential, and many codes share their first
+ * four characters.
  */
 export const collectShortCodePrefixes = (texts: Iterable<string>): Set<string> =>
   new Set([...texts].flatMap((text) => text.match(idPattern) ?? []).map((id) => id.slice(-8, -4)))

@@ -48,7 +48,7 @@ test('an invalid DATABASE_URL is not quoted in the error, because it may contain
     t.false(wrongOf({DATABASE_URL: url}).join().includes('geheim'), url)
 })
 
-test('only the embedded database is backed up by default, and the demo stays out of the office’s backups', (t) => {
+test('by default only the embedded database is backed up, and the demo never writes to the configured backup folder', (t) => {
   const backupDir = (env: Record<string, string>, demo = false) => readConfig(env, {demo}).backupDir
   t.is(backupDir({}), resolve('data/backups'))
   t.is(backupDir({BACKUP_DIR: 'safe'}), resolve('safe'))

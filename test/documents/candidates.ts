@@ -12,7 +12,10 @@ export type SampleCandidate = {
   pattern: string
   address: string
   reader: TestAccountName
-  /** The document kinds that are known from the record. Views and templates are added when the document is rendered. */
+  /**
+   * The document types that this sample covers, as far as the database record shows. The names of the views and
+   * templates used are added once the document is rendered.
+   */
   kinds?: string[]
   /** The fields to post, for a document that is shown only once, in response to a form. */
   form?: Record<string, string>

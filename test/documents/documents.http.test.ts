@@ -200,7 +200,10 @@ const imprint = /^.*( [\da-f]{8}){4}\n/gm
 
 const textOf = (html: string) => documentToPlainText(extractDocumentHtml(html))
 
-/** A copy of personal data prints when a session was last used, and that time advances while the tests run. */
+/**
+ * Handles the one value that changes during the test run: the time of a session's last use, which is printed in an
+ * official's personal data export.
+ */
 const timeOfLastUse = /(?<=ใช้งานล่าสุด).{0,20}?\d\d:\d\d/g
 const solid = (text: string) => text.replace(/\s+/g, '').normalize().replace(timeOfLastUse, '')
 
@@ -226,7 +229,8 @@ once('a document’s text is the same when the interface language is English', a
     solid(unescapeTemplateHtml(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>/g, ''))
   const others: string[] = []
   for (const {name, address, client} of papers) {
-    // Some documents list who has read a record, so the sample's own page may be outdated by now.
+    // The Thai page is fetched again instead of reusing the stored sample. Some documents list who has viewed the
+    // record, and earlier tests may have added to that list.
     const {text: html} = await client.get(address)
     const {text} = await client.get(appendQueryParameter(address, 'lang=en'))
     t.regex(text, /<html lang="en"/)

@@ -16,7 +16,10 @@ export async function listDocumentRoutes(deps: Deps): Promise<string[]> {
   return [...new Set([...printed, ...otherDocumentRoutes])].sort()
 }
 
-/** Actions that occur only as an entry within an order of another kind, and so need no sample. */
+/**
+ * Personnel actions that never have an order document of their own, but only appear as an entry in another type of
+ * order. They need no sample document.
+ */
 const lineActions = ['put-out', 'reinstate']
 
 /** Every kind of document that needs a sample. */

@@ -12,7 +12,7 @@ function contents(folder: string) {
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]))
 }
 
-test('a second run replaces the files of the first and leaves other files alone', (t) => {
+test('generating the sample documents again replaces the previously generated files and leaves unrelated files alone', (t) => {
   const folder = tempFolder(t)
   writeFileSync(join(folder, 'notes.txt'), 'mine')
   write(folder, {'a.txt': 'first', 'b.txt': 'first'})

@@ -44,7 +44,8 @@ export async function openSample(office: SampleOffice, candidate: SampleCandidat
   if (status >= 500) throw new Error(`${address} answers ${status}`)
   if (!html.includes('class="sheet-page')) return null
   const isArchived = views.size === 1 && views.has('issued')
-  // A page may also look up a document that it only cites. The document that it shows is read last.
+  // Works out which template the page displays from its archive queries. A page may also query documents that it merely
+  // cites, but the displayed document is always queried last.
   const all = await documentTemplates(deps)
   const named = lookedUp.flatMap((value) => all.filter(({name}) => name === value))
   const templates = isArchived ? named.slice(-1) : named.filter(({view}) => views.has(view))
@@ -54,7 +55,8 @@ export async function openSample(office: SampleOffice, candidate: SampleCandidat
     ...templates.flatMap(({name, view}) => [`template ${name}`, `view ${view}`]),
   ]
   const title = unescapeTemplateHtml(/<h1[^>]*>([^<]*)/.exec(html)?.[1] ?? '')
-  // Sending a form again would make another document, with another code.
+  // For a document that is shown in response to a form, the Word file is built from the HTML already received.
+  // Submitting the form again would create a new document with a different one-time code.
   const word = once<Promise<Uint8Array>>(() =>
     form ? buildOfficeWordFile(deps, parseSheet(html), title) : downloadWord(client, address),
   )

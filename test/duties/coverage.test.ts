@@ -31,7 +31,7 @@ test('every recurring calendar duty has a test row that covers a second period',
   )
 })
 
-test('every rule without a deadline has a breach test row, and every rule declared as enforced has an enforcement test row', (t) => {
+test('every rule without a deadline has a test case that violates it or, if Mukda enforces the rule, a test case that proves the enforcement', (t) => {
   const breachable = rules.filter((rule) => !hasDeadline(rule) && !rule.enforced)
   t.deepEqual(
     withoutRow(
@@ -51,7 +51,7 @@ test('every file in test/duties/rows has a test file that runs it', (t) => {
   )
 })
 
-test('every rule has a breach title that differs from its title and contains no parameter value', (t) => {
+test('every rule has a separate title for its violations, and that title hard-codes none of the rule’s parameter values', (t) => {
   const isUnfit = ({breachTitle, title, versions}: Rule) => {
     if (!breachTitle || breachTitle.th === title.th || breachTitle.en === title.en) return true
     const numbers: string[] = `${breachTitle.th} ${breachTitle.en}`.match(/\d+/g) ?? []

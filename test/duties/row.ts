@@ -26,13 +26,19 @@ export type DeadlineRow = {
   rule: string
   step?: string
   /**
-   * The path of the form that records the action, for a duty that the office learns of only after it is done. No result
-   * links to this form.
+   * Set for a duty that Mukda learns of only once the required action is recorded. Such a duty is never shown as due,
+   * so no compliance result links to a form. This path tells the test which form records the action.
    */
   intakePath?: string
-  /** Set if no form can correct the date of the action that this row performs. A late result must then state that. */
+  /**
+   * Set if the date of the required action cannot be corrected once it is recorded. If the action was late, the test
+   * then expects the compliance result to say that no correction is possible.
+   */
   isDateFinal?: true
-  /** Set if the duty lapses at its deadline, but a later action can still be recorded. */
+  /**
+   * Set if the duty can no longer be fulfilled after its deadline, but the form nevertheless accepts an action with a
+   * later date.
+   */
   isRecordableLate?: true
   /** Creates an outstanding duty, and leaves the clock on or before its due date. */
   arrange(t: ExecutionContext): Promise<OutstandingDutyScenario>
@@ -49,8 +55,8 @@ type Breach = RuleScenario & {
 export type BreachRow = {
   rule: string
   /**
-   * Set if the rule forbids a situation that has start and end dates. Ending the situation leaves a past breach, which
-   * is on no to-do list.
+   * Set if the rule forbids something that lasts for a period, such as holding a conflicting duty. Recording an end
+   * date does not erase the violation: it remains as a past violation, but is no longer shown as a task.
    */
   staysAfterEnding?: true
   arrange(t: ExecutionContext): Promise<Breach>

@@ -3,7 +3,7 @@ import {siteDiary} from '../../src/example/audit/engagement-findings.ts'
 import {pastYearEngagements} from '../../src/example/audit/engagement-stories-past.ts'
 import {storiesText} from '../../src/example/audit/texts/engagements.ts'
 
-test('the finding on the site diary’s form does not repeat the text of the finding on missing entries', (t) => {
+test('the two example audit findings about the construction site diary have different texts', (t) => {
   const finding = pastYearEngagements(2570)
     .flatMap(({findings}) => findings)
     .find(({title}) => title === storiesText.lastYear.embankment.formTitle)

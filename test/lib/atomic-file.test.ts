@@ -17,7 +17,7 @@ test('a file is replaced only by a complete write, and a failed write leaves the
   t.is(readFileSync(file, 'utf8'), 'new')
 })
 
-test('simultaneous writers each get a file of their own', async (t) => {
+test('concurrent calls to createNumberedFile each create a file with a different number', async (t) => {
   const folder = tempFolder(t)
   const pathFor = (number: number) => join(folder, String(number))
   const written = await Promise.all(

@@ -21,7 +21,7 @@ quick(test)(
   },
 )
 
-test('a database refuses other keys than those it was written with', async (t) => {
+test('the encryption key check fails if the keys differ from those first used with the database', async (t) => {
   const db = await freshDatabase(t)
   const keys = () => ({field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)})
   const own = keys()

@@ -11,16 +11,16 @@ test('a JSON column is read as its declared type, and a null column as null', (t
   t.deepEqual(months, [[10, 11], null])
 })
 
-test('frozen content keeps its unknown fields and the order of its fields', (t) => {
+test('parsing a stored JSON snapshot preserves unknown fields and the order of the fields', (t) => {
   const json = '{"pages":2,"formerField":true,"subject":"Audit"}'
   t.is(JSON.stringify(createReader()(json)), json)
 })
 
-test('frozen content that does not match its schema throws in tests', (t) => {
+test('in the test environment, parsing a stored JSON snapshot that does not match its schema throws', (t) => {
   t.throws(() => createReader()('{"subject":"Audit"}'), {message: /letter .* at pages$/})
 })
 
-test('in production, mismatched content is still returned, with a warning that quotes no value', async (t) => {
+test('in production, a stored JSON snapshot that does not match its schema is returned anyway, with a warning that contains none of its values', async (t) => {
   const json = '{"subject":"Audit","pages":"secret"}'
   const warned = once(process, 'warning')
   process.env.NODE_ENV = 'production'

@@ -14,7 +14,10 @@ import {Installation} from './installation.ts'
 import {addMonths, type Day, formatTypedDay} from './model/days.ts'
 import {OfficeModel, type Person, type Post, type Unit} from './model/records.ts'
 
-/** A user who acts in the simulation. A post means its current holder. */
+/**
+ * A user who acts in the simulation. A `Post` value, such as 'governor', stands for the person who currently holds that
+ * position.
+ */
 export type StoryActor = Post | 'admin' | 'observer' | Person
 export type Fields = Record<string, string | string[]>
 export type Link = {href: string; name: string}
@@ -29,7 +32,10 @@ type Figure = {
   isRunning?: boolean
 }
 
-/** The steps of a story, as a generator that yields the date on which it continues. */
+/**
+ * The steps of a story (a simulation scenario), as a generator. Yielding a date pauses the story until the simulation
+ * reaches that date.
+ */
 export type StorySteps<Result = void> = AsyncGenerator<Day, Result>
 export type Story = (office: Office, dice: Dice, fiscalYear: number) => StorySteps
 
@@ -59,7 +65,10 @@ export class Office {
   today = firstDay
   /** The date on Mukda's clock. It is later than `today` in an office that enters its documents late. */
   typingDay = firstDay
-  /** Whether people sign on paper, so that everything can be typed later. */
+  /**
+   * Whether the simulated staff sign documents on paper instead of on screen, which allows every event to be entered in
+   * Mukda at a later date.
+   */
   worksOnPaper = false
   playsAllStories = false
   /** The figures to check, keyed by a name without ids so that two simulated offices can be compared. */
@@ -99,7 +108,7 @@ export class Office {
     setClock(day, '09:00')
   }
 
-  /** Counts something that happened, for the summary. */
+  /** Logs a simulated event, such as a merger, and increments its count in the summary of the run. */
   note(event: string): void {
     this.events.set(event, (this.events.get(event) ?? 0) + 1)
     this.steps.push({day: this.today, story: this.story, text: `(${event})`})
@@ -173,7 +182,10 @@ export class Office {
     return this.post(who, typeof action === 'string' ? action : path, {...shown, ...fields}, files)
   }
 
-  /** Fills in a form that records a paper which the holder of the post `signer` has signed today. */
+  /**
+   * Submits a form that enters a document as signed on paper today. `signer` is the position of the person who signed
+   * it.
+   */
   recordPaper(who: StoryActor, path: string, signer: Post, fields: Fields = {}): Promise<string> {
     return this.fill(
       who,

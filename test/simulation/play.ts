@@ -1,4 +1,5 @@
-// One run of an office: the stories take their turns day by day, and failures are collected.
+// Runs one simulation of an office. Advances day by day, resumes the scenarios (stories) that are due on each day, and
+// collects failures.
 import {isDeepStrictEqual} from 'node:util'
 import type {CompareValues} from './checks/check.ts'
 import {setClock} from './clock.ts'

@@ -162,8 +162,8 @@ export async function runSoakTest(cluster: Cluster, faults: number, say: Say): P
     await drain(deps, programs).catch(problem)
     await books.check()
     await checkDatabase(deps, cluster, books).catch(problem)
-    // A process that dies after the mail server accepts an email, but before recording that, must send it again. This
-    // can happen once per connection.
+    // Count duplicate emails. If a process dies after the mail server accepts an email but before the delivery is
+    // recorded, the email is sent again. Each killed process can cause one duplicate per SMTP connection.
     const again = [...smtp.received.values()].flat().length - smtp.received.size
     books.count('mails sent again under the same Message-ID', again)
     if (again > 3 * (books.figures.get('program killed') ?? 0)) problem(`${again} mails were sent again`)

@@ -20,7 +20,10 @@ export function createSoakTally(say: (line: string) => void) {
       if (ms > 10_000) say(`  ${Math.round(ms)} ms for ${path}`)
     },
     count,
-    /** Notes a confirmed change, for which there must be exactly one row in the end. */
+    /**
+     * Registers a change that Mukda reported as saved. At the end of the test, the query `rows` must find exactly one
+     * row for the change.
+     */
     once: (kind: string, name: string, rows: Rows) => void confirmed.push({kind, name, rows}),
     async check() {
       for (const {kind, name, rows} of confirmed) {

@@ -4,7 +4,10 @@
 /** These forms name no agency's record. They create a record for the sender or for the sender's own agency. */
 const createOwnRecord = ['POST /duties/ethics/questions/new', 'POST /personnel/leave/totals/:half/statement']
 
-/** These forms store the sender's table, and match its rows only within the sender's own agency. */
+/**
+ * Import forms. They store the uploaded spreadsheet, and match its rows only against records of the uploader's own
+ * agency.
+ */
 const importIntoOwnAgency = [
   'POST /personnel/imports',
   'POST /personnel/leave/totals/:half/import',
@@ -45,7 +48,7 @@ const published = [
   'GET /help/:name',
   'GET /integrity/gift-policies/:id/print',
   'GET /personnel/units/:id',
-  // A file follows the permission of its record, which may be one of the above.
+  // Access to a file depends on the record that it is attached to, and that record may be published to all agencies.
   'GET /files/:id',
 ]
 

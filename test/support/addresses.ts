@@ -922,7 +922,8 @@ export const addresses: Record<string, RouteAccess> = {
   'GET /trail': 'everybody',
   'GET /trail/:id': 'everybody',
   'GET /trail/filters': 'everybody',
-  // Keep this order: the download creates the first seal, and tests compare the page before and after.
+  // Keep the download before the `/seals` page. The download creates the audit trail's first seal, which would
+  // otherwise change the page while tests compare its responses.
   'GET /seals/newest.txt': readsSeals,
   'GET /seals': readsSeals,
   'GET /seals/verification': readsSeals,

@@ -14,8 +14,8 @@ export const disagreeingResponse = findingResponseInput({
 export const buildTextUpload = (name: string) => ({field: 'files', name, bytes: Buffer.from(`เนื้อหาของ ${name}`)})
 
 /**
- * Sets up an engagement whose report can be submitted as soon as its findings allow. The agency has until 10 February
- * to respond.
+ * Sets up an audit engagement in which only the handling of findings can still block the report's submission. The
+ * audited agency has until 10 February to respond to findings.
  */
 export async function setUpFindingResponses(t: ExecutionContext) {
   const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})

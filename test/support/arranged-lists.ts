@@ -13,7 +13,8 @@ const further = (account: string, ...paths: string[]) => paths.map((path) => ({a
 export const arrangedLists: ArrangedList[] = [
   ...main(
     'hr-head',
-    // The staff list has so many columns that all its counts are tested on a part of the staff.
+    // The staff list is filtered to one staff category, because it has so many columns and the test groups it by each
+    // of them.
     `/personnel/officials?${new URLSearchParams({status: 'in-service', kind: 'พนักงานราชการ'})}`,
     '/personnel/positions',
     '/personnel/orders',

@@ -1,5 +1,5 @@
-// Writes the example province into a database file: `build-example.ts <name of the image> <file>`. It is a process of its
-// own so that what it loads and reads can be recorded.
+// Writes the example province into a database file that tests cache. Usage: `build-example.ts <image name> <file>`. The
+// script runs in its own process, so that the modules and files that the cached database depends on can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'
 import {connectUnsynced, migrate, openDatabase} from '#core'
@@ -18,7 +18,8 @@ const {render} = deps
 const views = new Set<string>()
 deps.render = (view, model, lang) => {
   const html = render(view, model, lang)
-  // Only the document inside a page is stored, so styles and scripts are not inputs of the cached database.
+  // The database stores only the `<main>` part of a rendered document, so changes to styles and scripts need not
+  // invalidate the cached database. Fail if that part refers to a static file after all.
   if (/<main.*\/assets\/.*<\/main>/s.test(html)) throw new Error(`The paper ${view} depends on a static file`)
   useViewsIn(`${view} ${JSON.stringify(model)}`)
   return html

@@ -14,7 +14,7 @@ const kept: (() => void)[] = []
 const {TEST_PARTS, TEST_RECORDS, TEST_DATABASE_SERVER} = process.env
 if (TEST_RECORDS) recordFormWrites()
 
-/** Whether the test that is being declared belongs to a part that this process runs. */
+/** Whether this process should run the test that is being declared, given the suite parts selected in `TEST_PARTS`. */
 function isSelected(file: string): boolean {
   const part = (TEST_DATABASE_SERVER ? findMariadbPart : findSuitePart)(`test/${file}`, currentTestMarks)
   return !TEST_PARTS || TEST_PARTS.split(',').includes(part)

@@ -1,5 +1,5 @@
-// The rule test cases of released versions whose outcome has deliberately changed since. A renamed fact is never a
-// reason to add a case.
+// Lists the test cases of released compliance rules whose expected outcome has since been changed on purpose. Do not
+// list a case that fails only because a rule's input field was renamed: the old field name must keep working.
 
 type Correction = {rule: string; reason: string; cases: [name: string, difference: string][]}
 

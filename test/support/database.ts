@@ -11,7 +11,10 @@ import {withTestMark} from './marks.ts'
 import {requireDatabaseFile} from './parts.ts'
 import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
-/** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
+/**
+ * The `mysql://` URL of the test database server, without a database name. If the test runner has not set the URL,
+ * tests use an SQLite file.
+ */
 const server = process.env.TEST_DATABASE_SERVER
 /** The database server's Unix socket. A query over the socket takes two thirds of the time of one over TCP. */
 const socket = process.env.TEST_DATABASE_SOCKET

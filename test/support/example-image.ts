@@ -10,13 +10,13 @@ import {fingerprint} from './fingerprint.ts'
 import type {TrailGaps} from './trail-gaps.ts'
 
 /**
- * The name of a database image. `province` has units, officials and accounts. `example` adds the records of every
- * module, and `example-en` is its English version.
+ * The name of a prebuilt test database. `province` has units, officials and accounts. `example` adds the records of
+ * every module, and `example-en` is the English version of `example`.
  */
 type Name = 'province' | 'example' | 'example-en'
 /**
- * What a build reports. `found` has the gaps in its audit trail events, and `views` the templates that its documents
- * may have used.
+ * The result of building an example database. `found` lists the data changes that the audit trail failed to record or
+ * label. `views` lists the templates that the stored documents may depend on.
  */
 export type ExampleBuildReport = {found: TrailGaps; views: string[]}
 type Input = [path: string, fingerprint: string]
@@ -73,7 +73,8 @@ async function build(name: Name, folder: string): Promise<Image> {
   mkdirSync(folder)
   const file = join(folder, `${process.pid}.db`)
   const log = `${file}.inputs`
-  // The lock file covers all packages, including Node.js, which is installed as a package.
+  // Rebuild the cached database when a dependency changes. `package-lock.json` also pins Node.js, which is installed as
+  // a package.
   const inputs = ['package.json', 'package-lock.json'].map((path): Input => [path, fingerprint(path)])
   await promisify(execFile)(
     process.execPath,
@@ -99,7 +100,8 @@ async function build(name: Name, folder: string): Promise<Image> {
   for (const row of new Set(readFileSync(log, 'utf8').trim().split('\n'))) {
     const input: Input = JSON.parse(row)
     const [path] = input
-    // Mukda always reads all of `views`, so only the templates that were used count as inputs.
+    // Mukda reads every template in `views` at startup. Track only the templates that were actually used, so that
+    // editing another template does not invalidate the cached database.
     if (path.split(sep)[0] !== 'views' || used.has(path)) inputs.push(input)
   }
   const image = {file, found, inputs}

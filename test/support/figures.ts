@@ -1,4 +1,5 @@
-// Finds template conditions that test a bare number. Templates are untyped, so this needs real view models.
+// Finds template conditions such as `{{#if score}}` whose value is a number, because they treat 0 as missing. Templates
+// have no types, so the check inspects the view models of pages that are actually rendered.
 
 import Handlebars from 'handlebars'
 import type {Deps} from '#core'

@@ -1,4 +1,4 @@
-// Records which tables each form wrote when a test sent it and it was accepted.
+// Records, for each form submission that succeeds during the tests, the database tables that the submission wrote to.
 import {subscribe} from 'node:diagnostics_channel'
 import type {IncomingMessage, ServerResponse} from 'node:http'
 import {writeRunRecord} from './records.ts'

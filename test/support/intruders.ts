@@ -10,7 +10,10 @@ import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
 
-/** Roles that are scoped to one record, so that only users created by the test can hold them. */
+/**
+ * Roles that apply to a single record, such as one committee. A generated intruder has no such record, so only users
+ * that the test itself created can have these roles.
+ */
 const appointed: [TestAccountName, Role][] = [
   ['member', 'committee-member'],
   ['assessor', 'external-assessor'],
@@ -54,8 +57,8 @@ const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}
 )
 
 /**
- * Returns the test's own users who may not use the route, one for each combination of roles. As members of a team or
- * committee, they can read records that a new user cannot.
+ * Returns users whom the test itself created and who may not use the route, one for each combination of roles. These
+ * users may belong to a team or committee, and so can read records that a newly generated intruder cannot.
  */
 async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cookie: string): Promise<Intruder[]> {
   const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
@@ -79,8 +82,9 @@ export async function listIntruders(deps: Deps, may: RouteAccess, cookie: string
     (one) => !allowed.some((each) => each === one || (one.role && each.role === one.role)),
   )
   const roles = [...new Set(others.flatMap(({role}) => role ?? []))]
-  // Permissions add up, so one intruder holds many roles. Auditor roles get a separate intruder, because their
-  // prohibitions would mask the other roles' permissions.
+  // A user has the permissions of all their roles, so one intruder can test many roles at once. Auditor roles get a
+  // separate intruder, because they explicitly forbid some actions, which would hide a permission wrongly granted to
+  // another role.
   const groups = Map.groupBy(roles, (role) => role.endsWith('auditor'))
   return [
     ...(groups.size > 0 ? [...groups.values()] : [[]]).map((group) => stranger(deps, group)),
@@ -107,7 +111,10 @@ const unitGrantsOfSender = cachedQuery((db: Reader, {tokenHash}: {tokenHash: str
     .orderBy('role'),
 )
 
-/** Lists the agency roles that `addresses.ts` names for a form that changes a record. */
+/**
+ * Lists the agency-level roles that may submit a form that changes a record, according to the access table in
+ * `addresses.ts`.
+ */
 function agencyRolesAt(address: string): Role[] {
   const may = addresses[address]
   if (!Array.isArray(may) || !/^POST .*:id/.test(address)) return []
@@ -117,9 +124,10 @@ function agencyRolesAt(address: string): Role[] {
 }
 
 /**
- * Returns somebody of another agency in the sender's province, or null if the request concerns no agency role. That person
- * holds the sender's agency roles or, if the sender has none, the agency roles that may send the form. The other agency
- * exists for one request, so none of the test's records can belong to it.
+ * Creates a user in another agency of the same province, to check that agencies cannot access each other's records. The
+ * user gets the agency-level roles of the request's original sender. If the sender has none, the user gets the
+ * agency-level roles that may submit the form. Returns null if there are no such roles.
+ * The other agency exists for only one request, so none of the test's records can belong to it.
  */
 export async function createOtherAgencyIntruder(deps: Deps, address: string, cookie: string): Promise<Intruder | null> {
   const grants = await unitGrantsOfSender(deps.db, {tokenHash: tokenHashOf(cookie)})

@@ -28,7 +28,10 @@ export async function salaryAmendmentOffice(
   const ordersOf = async (round: string): Promise<string[]> =>
     (await readPageModel(hr, round)).orders.map(({href}: {href: string}) => href)
 
-  /** Takes a salary round as far as its draft orders. `answer` can supply facts that the records lack. */
+  /**
+   * Runs a salary round until its orders are drafted. The optional `answer` callback enters data that the personnel
+   * records lack, such as a newcomer's score.
+   */
   async function draft(
     month: '04' | '10',
     answer?: (begun: Awaited<ReturnType<typeof office.begin>>) => Promise<void>,

@@ -1,8 +1,8 @@
 import type {Client} from './app.ts'
 
 /**
- * Lists the pages that return a server error to any reader, or that no reader can open. A refusal alone does not prove
- * that a page works.
+ * Lists the pages that return a server error to any of the clients in `readers`, or that none of them can open. A page
+ * that denies access to every client was never rendered, so it counts as broken.
  */
 export async function listBrokenPages(readers: Client[], pages: string[]): Promise<string[]> {
   const faults: string[] = []

@@ -35,7 +35,10 @@ export function findMariadbPart(file: string, marks: ReadonlySet<TestMark>): Tes
   return file.startsWith('test/core/') || marks.has('quick') || marks.has('server') ? 'mariadb-main' : 'mariadb-rest'
 }
 
-/** The parts that may have tests in a file. The runner reads this from the source, to avoid loading other files. */
+/**
+ * Lists the parts of the test suite to which a file's tests may belong. The answer comes from the file's source text,
+ * so that the runner need not load files that it will not run.
+ */
 export function partsInFile(file: string, source: string, partOfTest = findSuitePart): TestSuitePart[] {
   // Helpers such as `inLibreOffice` mark tests as slow, so any file may have such tests.
   const possibleMarks: TestMark[][] = [[], ['slow']]

@@ -18,7 +18,10 @@ type Person = {roles?: Role[]; unitId?: string | null; officialId?: string | nul
 
 export type TestPerson = {accountId: string; cookie: string; caller: Caller}
 
-/** An account with a session and roles over one unit and what reports to it, or everywhere if no unit is given. */
+/**
+ * Creates a test account with a session and the given roles. The roles cover the unit `unitId` and its subordinate
+ * units, or all units if no unit is given.
+ */
 export async function person(deps: Deps, who: Person = {}): Promise<TestPerson> {
   const {accountId, name} = await addAccount(deps, who)
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
@@ -86,7 +89,7 @@ export async function callerForTestAccount(
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-/** Ends all roles of an account, and gives it these instead. */
+/** Revokes all roles of an account, and then assigns the roles in `roles`, if any. */
 export async function endRoles(deps: Deps, accountId: string, {roles = [], unitId = null}: Person = {}) {
   await deps.db.updateTable('roleGrant').set({revokedAt: deps.clock.now()}).where('accountId', '=', accountId).execute()
   if (roles.length > 0) await grant(deps, accountId, roles, unitId)

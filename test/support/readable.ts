@@ -4,7 +4,7 @@ import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
 import {describeEventType, describeValue, findTrailFieldLabel} from '#services/history'
 
-/** Fields that no history shows, and why. */
+/** The audit trail fields that are deliberately not shown in a record's history, each with the reason. */
 const unread: Record<string, string> = {
   fileId: 'the name of the file stands beside it, unless it is confidential',
   ...all(

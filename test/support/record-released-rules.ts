@@ -1,5 +1,6 @@
-// Records the rules of the checked-out commit as those of a data format, for `test/released-rules.test.ts`:
-// `npx node test/support/record-released-rules.ts <format>`. Only this script needs the Git history.
+// Saves a snapshot of the compliance rules in the checked-out commit, under the number of a released database format.
+// `test/released-rules.test.ts` reads the snapshots, so only this script needs the Git history.
+// Usage: `npx node test/support/record-released-rules.ts <format>`.
 import {writeFileSync} from 'node:fs'
 import {brotliCompressSync} from 'node:zlib'
 import {allRuleSubjects} from './compliance/subjects.ts'
@@ -37,7 +38,7 @@ function readUnseenRules(commit: string): ReleasedRule[] {
 }
 
 function readRulesBetween(previous: string, commit: string): ReleasedRule[] {
-  // The previous format's own rules are recorded already.
+  // Mark the previous release's rules as seen and discard them, because that release's snapshot already contains them.
   readUnseenRules(previous)
   return gitLines('rev-list', '--reverse', '--full-history', `${previous}..${commit}`, '--', 'rules').flatMap(
     readUnseenRules,

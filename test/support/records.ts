@@ -8,7 +8,10 @@ type Records = {
   forms: {path: string; tables: string[]}
   /** A route that refused a request from unauthorised users, and accepted the same request from an authorised user. */
   guarded: string
-  /** An address that served somebody of one agency, and refused the same request from the same role in another agency. */
+  /**
+   * A route that accepted a request from a user of one agency, and rejected the same request from a user with the same
+   * role in another agency.
+   */
   'agency-guarded': string
 }
 

@@ -9,7 +9,7 @@ export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}
 export type ReleasedRules = {
   commit: string
   rules: ReleasedRule[]
-  /** The files that existed only between the previous data format and this one. */
+  /** The rule file versions that were committed after the previous release but replaced before this release. */
   interim: ReleasedRule[]
   /** The result of `listRuleVocabulary` for the release's rule subjects. */
   vocabulary: string[]

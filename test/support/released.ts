@@ -26,7 +26,10 @@ export function releasedFile(t: ExecutionContext, format: ReleasedFormat) {
   return {file, embedded}
 }
 
-/** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
+/**
+ * Opens the example database as an earlier release stored it, without upgrading it. A test can add rows in the old
+ * schema before it runs the upgrade.
+ */
 export async function releasedDatabase(t: ExecutionContext, format: ReleasedFormat): Promise<Deps['db']> {
   const {file, embedded} = releasedFile(t, format)
   const url = await emptyDatabaseUrl()

@@ -38,15 +38,19 @@ export function isReplayed(address: string): boolean {
   return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
 }
 
-/** Whether an address must refuse the right role in the wrong agency. This includes a record's page that is open to every role. */
+/**
+ * Whether a route must reject a user who has an allowed role but belongs to another agency. This also applies to a
+ * record's page that every role may open.
+ */
 const isLimitedToAgency = (address: string): boolean =>
   addresses[address] !== 'public' &&
   (isReplayed(address) || address.includes(':')) &&
   !routesOpenAcrossAgencies.has(address)
 
 /**
- * The tables that even a refused request may write. A refused request removes its `submission` row again. Seals and a
- * meeting pack's page numbers are written in the background.
+ * The tables in which a write during a rejected request is not a permission failure. A rejected request inserts its
+ * `submission` row and deletes it again. Background work may write audit trail seals and the page numbers of meeting
+ * documents at the same time.
  */
 const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section', 'table_change'])
 
@@ -90,8 +94,9 @@ const exempt = new WeakSet<Deps>()
 export const withoutReplay = (deps: Deps): void => void exempt.add(deps)
 
 /**
- * The number of consecutive refusals after which replays pause. Such a test is sweeping through routes, and provides no
- * positive control.
+ * Replaying requests as unauthorised users pauses after this many of the test's own requests are rejected in a row.
+ * Such a test is itself checking that many routes deny access. A replay proves nothing unless the original request
+ * succeeds.
  */
 const sweepLength = 20
 
@@ -106,7 +111,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
   authenticateIntrudersApart(app, deps)
   let underWay = 0
   let refusedInARow = 0
-  // Each test has its own set, so that what is tried does not depend on the tests that ran earlier in the process.
+  // Tracks the routes already shown to reject a user from another agency. The set is per test, so that the replayed
+  // requests do not depend on which tests ran earlier in the process.
   const provenAcrossAgencies = new Set<string>()
 
   async function replayInOtherRoles(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
@@ -126,7 +132,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
   }
 
   async function replay(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
-    // Skip the replay if several requests are in flight, because such a test is about their race.
+    // Skip the permission replay if several requests are in flight. The test is then checking a race condition, which
+    // extra requests would disturb.
     await nextTurn()
     if (underWay > 1) return send(cookie)
     const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))

@@ -6,7 +6,10 @@ export const taskSourceForAllUsers = (read: ReadTasks): TaskSource[] => [{concer
 
 type Row = {href: string; items?: Row[]}
 
-/** Returns the row of Today that opens `href` as JSON text, or an empty text if no row opens it. */
+/**
+ * Finds the task on the Today page that links to `href`. Returns the task as a JSON string, or an empty string if there
+ * is none.
+ */
 export async function rowOpening(client: Client, href: string): Promise<string> {
   const {queue, later} = (await client.getJson('/')).json()
   const rows: Row[] = [...queue, ...(later?.rows ?? [])]

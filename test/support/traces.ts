@@ -1,4 +1,5 @@
-// Detects leaks of confidential dockets, by requesting every route as users who may not know of them.
+// Detects leaks of confidential complaint and disciplinary cases (dockets), by requesting every route as users who must
+// not learn that a case exists.
 
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
@@ -75,8 +76,8 @@ export async function snapshotAllPages(
   const pages: PageSnapshots = new Map()
   // The Today page comes first, because it refreshes the counts in the navigation of the other pages.
   const paths = [...new Set(['/', ...withoutIds, ...more])]
-  // Viewing pages adds events to the trail. To keep those out of the comparison, the trail is read last in the first
-  // pass and first in the second.
+  // Pages are fetched twice and compared, but viewing a page adds events to the audit trail. The trail's own pages are
+  // therefore fetched last in the first snapshot and first in the second, so that no page views fall between them.
   const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
   for (const some of earlier ? [trails, others] : [others, trails]) {
     await awaitPendingAccessRecords()
@@ -105,7 +106,8 @@ export const findSecretsInPages = (pages: PageSnapshots, secrets: readonly strin
 }
 
 /**
- * The table that an id in a route refers to, by the path segment before it. For other segments, a docket's id is used.
+ * Maps the path segment before an id parameter to the table from which the id is taken. After any segment that is not
+ * listed, the id of a complaint case (docket) is used.
  */
 const tables: Record<string, string> = {
   dockets: 'docket',
@@ -128,7 +130,8 @@ const direct = /^GET \/(files|trail|decisions|compliance\/results|integrity\/(ow
 const ofDockets = /^\w+ \/(integrity|decisions|files|trail|compliance\/results)\//
 
 /**
- * Fills a route's parameters with real ids. Prefers a link from the docket's own page, because its ids belong together.
+ * Fills a route's parameters with the ids of existing records. Prefers a URL from the case's own page, because all ids
+ * in such a URL belong to the same case.
  */
 function filled(address: string, rows: RowIdsByTable, links: readonly string[]): string[] {
   const path = address.split(' ')[1] ?? ''

@@ -24,7 +24,7 @@ test('a record whose status is outside the normal sequence, such as cancelled, h
   t.deepEqual(line('cancelled'), [])
 })
 
-test('a docket does not show a skipped stage as done', (t) => {
+test('the progress indicator of a complaint case does not show a skipped stage as done', (t) => {
   const dossier = {
     docket: {kind: 'complaint', state: 'report', receivedOn: '2027-01-04', closedOn: null},
     steps: [{kind: 'finding-received', onDay: '2027-01-05', details: {}}],

@@ -17,7 +17,8 @@ document.addEventListener('change', ({target}) => {
   sending = mine
 })
 
-// The preview is outdated while a choice is unsubmitted, so applying the import submits the choices instead.
+// If the user has changed an import option without submitting it, the preview is outdated. Clicking the apply button
+// then submits the options and refreshes the preview, instead of running the import.
 document.addEventListener(
   'submit',
   (event) => {

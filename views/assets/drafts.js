@@ -90,8 +90,8 @@ document.addEventListener('saved', () => {
   document.querySelector('form .notice-added')?.remove()
 })
 
-// A rejected form is shown at its POST URL, to which signing in again could not return. That URL is replaced with the
-// form's own.
+// After a validation error, the address bar shows the URL to which the form was posted. A user whose session expires
+// could not be sent back to that URL after signing in, so it is replaced with the URL of the form's page.
 if (pageData.formPage && document.querySelector(`main ${forms}`)) history.replaceState(null, '', pageData.formPage)
 
 // Deletes other users' drafts, so that a user never sees the previous user's input.

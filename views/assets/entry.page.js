@@ -1,4 +1,5 @@
-// The form for a new matter: shows earlier matters while one types, and hands what was typed to `outbox.page.js`.
+// The form for registering a petition. It shows related earlier petitions while the user types, and passes the
+// completed form to `outbox.page.js` for sending.
 const form = document.querySelector('#entry')
 const made = (name, properties, ...children) => {
   const element = Object.assign(document.createElement(name), properties)
@@ -132,7 +133,8 @@ function submit(event) {
 }
 
 if (form) {
-  // A name is looked up only when complete, because each matter found is recorded in the audit trail.
+  // The petitioner's name is searched only after the user has finished typing it, because every petition that the
+  // search finds is logged in the audit trail.
   watch('same', ['name', 'phone'], 'change')
   watch('similar', ['title', 'what', 'place', 'topic'], 'input')
   form.addEventListener('submit', submit)

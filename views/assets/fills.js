@@ -1,4 +1,5 @@
-// A choice that fills in other fields: `data-fills` holds their values for each option. What a person entered stays.
+// Fills in other form fields when the user picks an option. The `data-fills` attribute holds the values for each
+// option. Values that the user has typed are not overwritten.
 const chosenBefore = new WeakMap()
 const chosenByHand = new WeakSet()
 

@@ -161,8 +161,8 @@ async function prepare() {
   const needed = [...named, box.dataset.font].map((address) => new URL(address, location).href)
   const [cache, page] = [await caches.open('entry'), await fetch(entry)]
   const text = await page.clone().text()
-  // Caching is skipped if this page's assets differ from the fresh form's, because this page may be a cached copy from
-  // an earlier release.
+  // This page may itself be a cached copy from an earlier release, with outdated script and style URLs. If the freshly
+  // fetched form does not use the same assets as this page, the cache is not updated.
   if (!page.ok || page.redirected || !named.every((address) => text.includes(new URL(address).pathname))) return
   const there = (await cache.keys()).map(({url}) => url)
   await cache.addAll(needed.filter((address) => !there.includes(address)))

@@ -1,8 +1,8 @@
 // A button that prints the page.
 for (const button of document.querySelectorAll('[data-print]')) button.addEventListener('click', () => window.print())
 
-// Print margins cannot contain elements, so the imprint is passed to them as CSS variables on the root: see
-// imprint.css.
+// CSS page margins cannot contain HTML elements. A document's verification text and QR code are therefore passed to the
+// margins as CSS variables on the root element: see imprint.css.
 const imprint = document.querySelector('.imprint')
 if (imprint && 'CSSMarginRule' in window) {
   const {style, classList} = document.documentElement

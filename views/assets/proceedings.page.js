@@ -16,7 +16,8 @@ function saveAfter(delay) {
 
 async function sendDraft() {
   const body = new URLSearchParams(new FormData(form))
-  // The one-time id belongs to the final submission.
+  // The form's idempotency key can be used only once. It is left out of draft requests, so that it remains valid for
+  // the final submission.
   body.delete('submission')
   const answer = await fetch(form.dataset.draft, {method: 'POST', body, headers: {accept: 'application/json'}}).catch(
     () => null,
@@ -56,7 +57,8 @@ form.addEventListener('formdata', ({formData}) => {
     if (form.elements[name].value === form.elements[name].defaultValue) formData.delete(name)
 })
 
-// A draft that arrived after the submission would come back as unsaved work, so the submission waits for that draft.
+// Submitting the form waits for any autosave request in progress. If that request reached the server after the
+// submission, it would store a new draft, which would later be shown as unsaved work.
 form.addEventListener('submit', async (event) => {
   clearTimeout(timer)
   isUnsaved = false

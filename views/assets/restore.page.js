@@ -9,7 +9,7 @@ async function showProgress() {
     const response = await fetch(form.action, {headers: {accept: 'application/json'}})
     if (response.status === 503) progressLine.textContent = (await response.json()).error.message
   } catch {
-    // The answer to the form reports any failure.
+    // Polling errors are ignored. If the restore itself fails, the response to the submitted form reports the failure.
   }
   setTimeout(showProgress, pollMs)
 }

@@ -1,4 +1,4 @@
-// The bars of a proposal fade when their item is unticked.
+// In a proposed audit schedule, dims an audit's bars in the chart when the user unticks that audit.
 const ticks = [...document.querySelectorAll('.proposal [name="items"]')]
 const all = document.querySelector('[data-tick-all]')
 

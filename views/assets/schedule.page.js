@@ -32,14 +32,15 @@ const workingDayFrom = (day) => addWorkingDays(day - 1, 1)
 const workingDayUntil = (day) => addWorkingDays(day + 1, -1)
 
 /**
- * The change that is not saved yet: `{bar, opener, part, row, from, to}`. `bar` is null for a new bar. `opener` gets the
- * focus back. `part` is what is being moved: 'bar', 'from' or 'to'.
+ * The unsaved edit to the schedule: `{bar, opener, part, row, from, to}`. `bar` is the chart bar being edited, or null
+ * for a new bar. `opener` is the element that regains focus afterwards. `part` is 'bar' when the whole bar moves, or
+ * 'from' or 'to' when only its start or end moves.
  */
 let change = null
 /** Where the mouse button was pressed: `{bar, part, row, x, y}`. `part` is 'new' on empty space. */
 let grip = null
 let isSaving = false
-/** What undoes each change that was saved on this page, the latest last. */
+/** The undo stack: one entry for each schedule change saved on this page, with the most recent last. */
 const undoStack = []
 
 const savedPlaceOf = (bar) => ({
@@ -48,7 +49,10 @@ const savedPlaceOf = (bar) => ({
   to: numberOf(bar.dataset.to),
 })
 
-/** A bar that is resized keeps its share of person-days per working day. */
+/**
+ * Scales an assignment's person-days when its bar is resized. For example, 5 person-days over 10 working days become 10
+ * over 20.
+ */
 function personDaysOf({bar, from, to}) {
   const working = Math.max(1, workingDaysOf({from, to}))
   if (!bar) return working
@@ -62,7 +66,7 @@ function trackOf(row) {
 }
 
 const auditorOf = ({row}) => row.getAttribute('aria-label')
-/** The spaces are non-breaking, so that a line does not end within a period. */
+/** Uses non-breaking spaces, so that a date range is never split across two lines. */
 const daysOf = ({from, to}) => readable.formatRange(dateOf(from), dateOf(to)).replace(/\s/g, '\u00a0')
 
 /** Describes the auditor and the days of a change. What differs from the saved bar is shown as "old → new". */
@@ -71,7 +75,10 @@ function describe(current) {
   return [auditorOf, daysOf].map((textOf) => [...new Set(places.map(textOf))].join(' → ')).join(' · ')
 }
 
-/** A past bar of an audit that has been reported is saved only after the person has confirmed the change. */
+/**
+ * Whether changing this bar needs the user's confirmation. This applies to past work on an audit whose report has
+ * already been submitted.
+ */
 const asksFirst = (bar) => Boolean(bar?.hasAttribute('data-asks-first'))
 
 function showChange(next) {
@@ -91,7 +98,10 @@ function showChange(next) {
   status.textContent = [describe(change), days, ...help].filter(Boolean).join(' · ')
 }
 
-/** Returns the change with its bar, or one end of its bar, on this day. A whole bar keeps its number of working days. */
+/**
+ * Returns the pending edit with the dragged part (the start, the end or the whole bar) moved to the given date. Moving
+ * the whole bar preserves its number of working days.
+ */
 function movedTo(current, day) {
   const {part, from, to} = current
   if (part === 'from') return {...current, from: Math.min(day, to)}
@@ -142,12 +152,16 @@ function openPanel({problems = [], warnings = []} = {}) {
 const parsePage = async (response) => new DOMParser().parseFromString(await response.text(), 'text/html')
 const textsOf = (elements) => [...elements].map(({textContent}) => textContent.trim())
 
-/** Reads the refusal from the form that the server has shown again, or from its error page. */
+/**
+ * Extracts the errors and warnings from the HTML with which the server rejected a change: either the redisplayed form
+ * or an error page.
+ */
 function refusalIn(page) {
   const warnings = ['accept', 'reason'].flatMap(
     (name) => page.querySelector(`[name="${name}"]`)?.closest('.field') ?? [],
   )
-  // The error of the checkboxes only repeats their labels, and is left out until the person has tried to save.
+  // The server's warnings appear as checkboxes that the user must tick. Their error message only repeats the warnings,
+  // so it is hidden the first time they are shown.
   if (warnings.length > 0 && !inPanel('[name="accept"]')) {
     warnings[0].querySelector('.field-error')?.remove()
     warnings[0].classList.remove('has-error')
@@ -314,7 +328,7 @@ chart.addEventListener('pointerdown', (event) => {
   wasDragged = false
   if (isSaving || panel.contains(event.target) || status.contains(event.target)) return
   cancel()
-  // A finger scrolls the page, and a tap opens the slot.
+  // Dragging is disabled for touch input, where a swipe scrolls the page and a tap opens the assignment's page.
   if (event.button === 0 && event.pointerType !== 'touch') grip = gripAt(event)
 })
 
@@ -365,7 +379,8 @@ document.addEventListener('keydown', (event) => {
   if (isSaving || altKey) return
   if (key === 'Escape') return cancel()
   if (!panel.hidden || target.matches('input, textarea')) return
-  // The code is needed because the Thai keyboard layout has another letter on the Z key.
+  // On the Thai keyboard layout, the Z key produces a Thai letter, so Ctrl+Z is also recognised by the physical key
+  // code.
   const isZ = /^[a-z]$/.test(key) ? key === 'z' : code === 'KeyZ'
   if (!ctrlKey && !metaKey) {
     if (chart.contains(target) && handleKey(event)) event.preventDefault()

@@ -74,8 +74,8 @@ async function exportTrail(file: string, json?: boolean): Promise<ExitCode> {
       const verification = await verifyTrail(deps, {
         onSeal: (each, leaves) => out.appendFile([...leaves.map(leafText), sealText(each)].join('\n')),
       }).finally(() => out.close())
-      // A new export must start with the old export. If it does not, the old export is evidence of what changed and
-      // must be kept.
+      // The audit trail only grows, so a new export should begin with the whole content of the previous one. If it does
+      // not, the trail was altered, and the previous export must be kept as evidence.
       await protectExistingFile(file, () => startsWithFile(temporaryFile, file), 'cli.notReplaced.trail')
       return verification
     })
@@ -83,7 +83,10 @@ async function exportTrail(file: string, json?: boolean): Promise<ExitCode> {
   return report(found, json)
 }
 
-/** Whether a file holds one seal of this trail. Any other seal may be the evidence that events were lost or altered. */
+/**
+ * Returns whether a file contains a single seal (signed checkpoint) that matches this audit trail. A seal that does not
+ * match must not be overwritten, because it may prove that events were lost or altered.
+ */
 async function isEarlierSeal({db}: Deps, file: string): Promise<boolean> {
   if ((await stat(file)).size > maxSealTextLength) return false
   const text = await readFile(file, 'utf8')

@@ -41,8 +41,8 @@ function createRowCheck<S extends Subject>(
 }
 
 /**
- * Builds a step, or none if `isDone` is undefined because the step does not apply to the user. `number` is the count of
- * remaining items, for notes that mention it.
+ * Builds one item of the new fiscal year's checklist. Returns no item if `isDone` is undefined, which means that the
+ * item does not apply to the user. `number` is how many things remain to be done, for use in the item's note.
  */
 const step = (name: string, href: string, isDone: boolean | undefined, number = 0): Step[] =>
   isDone === undefined ? [] : [{name, href, isDone, number}]
@@ -104,7 +104,8 @@ async function agreementSteps(context: StepContext): Promise<Step[]> {
   if (!hasAgreement) return []
   const {open, done} = await countAgreementRenewals(deps.db, caller.ability, year, deps.clock.today())
   const isBegun = await hasAgreement({fiscalYear: year})
-  // Hide the steps from ordinary officials without an agreement: all may draft their own, but few have one.
+  // Hide the checklist items about performance agreements from ordinary officials who have no agreement. Every official
+  // has permission to draft one, but few do, so the permission alone is not a useful test.
   if (open + done === 0 && !isBegun && !canSome(caller.ability, 'reopen', 'Agreement')) return []
   const isDrafted = isBegun && open === 0
   const unsigned = await Promise.all(

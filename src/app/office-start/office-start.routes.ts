@@ -50,8 +50,8 @@ async function storedValues({db, clock}: Deps) {
     phone: setting('office.phone'),
     letterPrefix: setting('centre.letterPrefix'),
     places: setting('centre.places').join('\n'),
-    // Suggest today only for a new office, so that an existing office does not accidentally declare its past
-    // unrecorded.
+    // Prefill 'records begin' with today only for a new office. If an existing office saved that date by accident, all
+    // earlier periods would be reported as having no records.
     recordsBegin: setting('records.office') || (isNew ? today : null),
     modules: optionalModules.filter((name) => !off.includes(name)),
   }

@@ -168,14 +168,16 @@ export function readConfig(env: Environment, options: ConfigOptions = {}): Confi
 
 /**
  * Chooses the folder for nightly backups, or null for no backups. The embedded database is backed up by default. A
- * database server is not, because several machines may use the server and must then share one folder.
+ * database server is backed up only if `BACKUP_DIR` is set, because Mukda may then run on several machines, which must
+ * share one backup folder.
  */
 function chooseBackupDir(
   setting: string | undefined,
   {dataDir, databaseUrl, demo}: Pick<Config, 'dataDir' | 'databaseUrl' | 'demo'>,
 ): string | null {
   if (setting === 'off') return null
-  // The demo reads the office's own `.env`, and its backups must not be mistaken for the office's backups.
+  // The demo reads the same `.env` file as the real installation. Demo backups go into a subfolder, so that nobody
+  // mistakes them for real backups.
   if (setting) return demo ? resolve(setting, 'demo') : resolve(setting)
   return demo || embeddedDatabaseFile(databaseUrl) === null ? null : join(dataDir, 'backups')
 }

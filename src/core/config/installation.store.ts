@@ -21,8 +21,8 @@ export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: 
 }
 
 /**
- * Checks the keys against the stored fingerprint, if there is one. Unlike `confirmKeys`, it writes nothing and works
- * with any schema version.
+ * Checks the encryption keys against the fingerprint stored in the database, if there is one. Unlike
+ * `registerOrVerifyKeys`, this function writes nothing and works with any schema version.
  */
 export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
   const known = await findKeyFingerprint(db).catch((error) =>

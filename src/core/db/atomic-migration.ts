@@ -20,7 +20,8 @@ export function migrateAtomically(db: Db, act: (db: Db) => Promise<void>): Promi
       return act(Object.assign(tx, {transaction}))
     })
   return db.connection().execute(async (connection) => {
-    // Unlike `begin`, this setting stays in effect after a schema change.
+    // Switch autocommit off instead of sending `begin`. A schema change ends a transaction opened with `begin`, whereas
+    // autocommit stays off.
     await sql`set autocommit = 0`.execute(connection)
     try {
       await act(connection)

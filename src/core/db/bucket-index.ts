@@ -23,7 +23,10 @@ import type {Reader, Writer} from './database.ts'
  */
 export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
 
-/** The buckets that a transaction has added and not yet written, by trigram. */
+/**
+ * The index entries that a transaction has queued but not yet written. Each trigram maps to the numbers of the buckets
+ * (groups of texts) that contain it.
+ */
 type PendingEntries = {shelves: Map<number, number[]>; count: number}
 
 /** The maximum number of pending index entries. Above it, they are written early to save memory. */
@@ -116,8 +119,8 @@ export function createBucketIndex(table: string, number = 0) {
   }
 
   /**
-   * The buckets, in order, that may have a text containing `part`. Every such text is in one of them, but not every
-   * bucket has one.
+   * Returns the sorted numbers of the buckets (groups of texts) to scan for the substring `part`. No match is missed,
+   * but a returned bucket may turn out to contain no match.
    */
   async function find(db: Reader, part: string): Promise<Buckets> {
     const [rarest = [], ...others] = await listsOf(db, part)
@@ -126,7 +129,7 @@ export function createBucketIndex(table: string, number = 0) {
     return left
   }
 
-  /** The buckets that may have a text containing all of the parts. */
+  /** Returns the numbers of the buckets (groups of texts) in which a text may contain all of the given substrings. */
   async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
     let left = await find(db, first)
     for (const part of others) if (left.length > fewBuckets) left = intersectBuckets(left, await find(db, part))

@@ -26,8 +26,8 @@ export function listTrigrams(text: string): number[] {
 }
 
 /**
- * The trigrams that every text containing `part` has. A part of one or two characters gives a range of trigrams
- * instead.
+ * Returns the trigrams (three-character sequences) to look up when searching for the substring `part`. If `part` has
+ * only one or two characters, returns the range of all trigrams that begin with it.
  */
 export function buildTrigramQuery(part: string): {all: number[]} | {from: number; to: number} {
   const trigrams = listTrigrams(part)
@@ -40,8 +40,8 @@ export function buildTrigramQuery(part: string): {all: number[]} | {from: number
 export type Buckets = Uint32Array
 
 /**
- * Packs buckets into bytes: the distance of each from the one before, seven bits per byte, with the top bit set on the
- * last byte.
+ * Compresses sorted bucket numbers. Each number is stored as its difference from the previous number, in a
+ * variable-length integer: seven bits per byte, with the top bit set on the last byte.
  */
 export function packBuckets(buckets: Buckets): Buffer {
   const bytes = Buffer.allocUnsafe(buckets.length * 5)

@@ -28,7 +28,10 @@ const estimateEntrySize = ({rows}: ReadDependencies) => Math.min(4 + rows, maxSi
 /** A read-only request that runs longer than this checks again for writes by other processes. */
 const maxRequestMs = 1000
 
-/** The cache of each database, keyed by its adapter, which is shared with the copies that `withPlugin` makes. */
+/**
+ * The cache of each database. The key is Kysely's adapter object, so a database handle copied by `withPlugin` finds the
+ * same cache as the original.
+ */
 const caches = new WeakMap<object, Cache>()
 const currentReading = new AsyncLocalStorage<ReadDependencies>()
 const currentRequest = new AsyncLocalStorage<{since: number; isOver: boolean}>()
@@ -99,8 +102,8 @@ function add(cache: Cache, key: string, read: Read): Entry {
 }
 
 /**
- * Returns the valid cache entry for `key`, or creates one. An entry that is still loading is awaited first, because
- * only then are its tables known.
+ * Returns the valid cache entry for `key`, or creates one. An entry that is still loading is awaited first: its
+ * validity depends on which tables it reads, and those are known only after loading.
  */
 async function getOrLoadEntry(cache: Cache, key: string, read: Read): Promise<Entry> {
   const askedAt = performance.now()

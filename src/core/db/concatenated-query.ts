@@ -1,5 +1,5 @@
-// Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
-// the most requested page takes longer than finding the rows. One large value is read much faster.
+// Speeds up list queries on SQLite by returning all rows as one concatenated string. The driver otherwise creates a
+// JavaScript value for every cell, which on the busiest page takes longer than the query itself.
 
 import {cachedStatement} from './cache.ts'
 import type {Reader} from './database.ts'
@@ -18,9 +18,7 @@ export type ConcatenatedQuery<R> = {plain: string; piece: {text: string; width: 
 
 type RowMapper<R> = (texts: string[], at: number) => R
 
-/**
- * Built queries, keyed by their shape (the list and the filters in use). Filter combinations can produce many shapes.
- */
+/** A cache of built queries. The key names the list and the filters in use, so one list can have many entries. */
 const cache = new Map<string, unknown>()
 const maxCached = 500
 

@@ -4,8 +4,11 @@ import type {Kysely, Transaction} from 'kysely'
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging, one `tables.ts` a module
 export interface Database {}
 
-/** Accepts the whole connection or a transaction, and allows only reading. */
+/** A read-only database handle. Both a connection and a transaction satisfy this type. */
 export type Reader = Pick<Kysely<Database>, 'selectFrom' | 'withRecursive' | 'executeQuery' | 'getExecutor'>
 
-/** The transaction of a `Tx`, the only place from which anything may be written. */
+/**
+ * A database handle that can write. It is always a transaction (the `db` of a `Tx`), because writing outside a
+ * transaction is not allowed.
+ */
 export type Writer = Transaction<Database>

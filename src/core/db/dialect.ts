@@ -193,7 +193,10 @@ export const forceJoinOrder = <Q extends {modifyFront(modifier: Expression<unkno
   query: Q,
 ): Q => (isDatabaseServer(db) ? query.modifyFront(sql`straight_join`) : query)
 
-/** Returns the placeholder for a value in a union with an ASCII column, where MySQL refuses another character set. */
+/**
+ * Returns the SQL placeholder for a parameter that a `union` combines with an ASCII column. On a database server the
+ * parameter is converted to ASCII, because MySQL rejects mixed character sets there.
+ */
 export const asciiParameter = (db: Reader): string => (isDatabaseServer(db) ? 'convert(? using ascii)' : '?')
 
 /** The date in Thailand at a stored UTC timestamp. This is `bangkokDay` as an SQL expression. */

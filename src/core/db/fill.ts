@@ -1,4 +1,5 @@
-// Fills an empty database with copied rows. It records no events, because the trail is copied with them.
+// Fills an empty database with rows copied from another database. No audit events are recorded, because the original
+// audit trail is among the copied rows.
 import {type Kysely, sql} from 'kysely'
 import {insertMany} from './cached-insert.ts'
 import type {Database} from './database.ts'

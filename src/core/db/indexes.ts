@@ -13,10 +13,9 @@ type BulkInsert = {tables: string[]; rows: number; kept: string[]}
 type Index = {name: string; statement: string}
 
 /**
- * Fills tables of the embedded database without their indexes and builds these afterwards in one go, so that a large
- * first import need not find the place of each row in every index. Unique indexes stay. Nothing is dropped for few
- * rows, for tables that already have many, or on a server, where changing a table would end the transaction. Call it
- * within a transaction.
+ * Speeds up a large first import into SQLite: drops the non-unique indexes of the tables, runs `write`, and rebuilds
+ * the indexes. The indexes stay in place if the import is small or the tables are already large. They also stay on a
+ * database server, where a schema change would end the transaction. Must be called within a transaction.
  */
 export async function withDeferredIndexes<T>(db: Writer, filling: BulkInsert, write: () => Promise<T>): Promise<T> {
   const dropped = await dropIndexes(db, filling)

@@ -20,7 +20,7 @@ export class DatabaseNotEmptyError extends Error {}
 type RestoreContent = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: RawRow[]}>}
 
 export type RebuildOptions = MigrationProgress & {
-  /** If false, the migrations that are newer than the content are not run. */
+  /** If false, the database stays at the schema version of the restored data, and later migrations are not run. */
   upgrades?: boolean
   /** Called for each migration that creates the content's tables. `onStep` is called for the later migrations. */
   onCreateStep?: MigrationProgress['onStep']
@@ -84,8 +84,9 @@ function dropLaterColumns(present: readonly string[], table: string, rows: RawRo
 }
 
 /**
- * Marks an unused database as being restored. `isUnused` is checked before marking, because the mark permits wiping,
- * and again afterwards, because only the mark keeps other writers out.
+ * Marks an unused database as being restored. `isUnused` is checked twice. The first check is needed because a marked
+ * database may be wiped. The second is needed because another process could have written data just before the mark was
+ * set.
  */
 async function claimForRestore(db: Kysely<Database>, isUnused: () => Promise<boolean>): Promise<void> {
   if (!(await isUnused())) throw new DatabaseNotEmptyError()

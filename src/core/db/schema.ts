@@ -1,5 +1,5 @@
-// Compares the tables of a database with those that the migrations make. A list of migrations alone does not tell
-// whether a database was made by an unfinished version, or changed by hand.
+// Compares a database's actual tables and columns with those that the migrations create. This detects manual changes
+// and databases created by a development version, which the list of applied migrations would not reveal.
 
 import {sql} from 'kysely'
 import type {Reader} from './database.ts'

@@ -27,8 +27,8 @@ export const uncachedTables = new Set([
 ])
 
 /**
- * The table in which writes are announced. Every cache entry depends on it, because deleting its rows may lose an
- * announcement.
+ * The table in which each commit records which tables it wrote, so that other processes can invalidate their caches.
+ * Deleting its rows could hide such a write, so a change to this table invalidates every cache entry.
  */
 export const changesTable = 'table_change'
 

@@ -7,8 +7,9 @@ import type {Writer} from './database.ts'
 import {changesTable} from './statement-tables.ts'
 
 /**
- * A row of `table_change`. `serial` counts the commits announced through this row, and `byTable` maps each table to the
- * serial of the last commit that wrote it.
+ * A row of `table_change`, through which a process tells other processes about its writes. `serial` is incremented by
+ * each commit that uses the row. `byTable` holds, for each table, the value of `serial` when the table was last
+ * written.
  */
 type Row = {id: string; serial: number; byTable: Record<string, number>}
 

@@ -44,7 +44,8 @@ function guardDriver(driver: Driver, isMinor: (error: unknown) => boolean, chang
           trackTableReads(sql, result.rows)
           const table = findWrittenTable(sql, result.numAffectedRows)
           if (table && tracked.isOpen) tracked.written.add(table)
-          // Ignore a failed announcement: the write is already committed, so its caller must not retry it.
+          // Ignore a failure to notify other processes' caches of this write. The write is already committed, and an
+          // error would make the caller repeat it.
           else if (table) await changes.announce(inner, [table]).catch(() => {})
           return result
         } catch (error) {

@@ -12,7 +12,10 @@ const titles = once(() =>
   ),
 )
 
-/** The Thai words of a clause reference with their English. A word stands before any shorter word that it contains. */
+/**
+ * Thai words used in references to legal clauses, with their English translations. A longer word is listed before any
+ * shorter word that it contains, so that the longer word is replaced first.
+ */
 const clauseWords = Object.entries({
   'มาตรฐาน รหัส': 'standard',
   มาตรฐาน: 'standard',

@@ -4,7 +4,10 @@ import {join} from 'node:path'
 import {once} from '#lib'
 import {messageFolders} from './translator.ts'
 
-/** Reads the `[thai, english]` pairs from every `messages/terms.json`. The groups in those files have no effect. */
+/**
+ * Reads the `[thai, english]` pairs from every `messages/terms.json` into one flat list, ignoring how the files group
+ * them.
+ */
 export const readTermTranslations = (): [string, string][] =>
   messageFolders()
     .map((folder) => join(folder, 'terms.json'))
@@ -16,7 +19,8 @@ const glossary = once(() => {
   const english = new Map(readTermTranslations())
   const longestFirst = [...english.keys()].sort((one, other) => other.length - one.length)
   const any = longestFirst.map((thai) => thai.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
-  // The second capture group matches when another term follows, as a level follows a position title.
+  // The second capture group matches when one known term directly follows another, for example a position title
+  // followed by a civil service level.
   return {english, term: new RegExp(`(${any})(?:( ?)(?=${any})|)`, 'g')}
 })
 

@@ -60,8 +60,8 @@ export type Abilities = {
 export type DefineAbilities = (define: Abilities) => void
 
 /**
- * The IDs of the units that each scope covers. The key is a role assignment's ID, or `mandateAgencyKey` for an agency
- * of a mandate.
+ * The IDs of the organisational units in which a user's authority applies. There is one entry per role assignment,
+ * keyed by its ID, and one per agency covered by a mandate (delegated authority), keyed by `mandateAgencyKey`.
  */
 export type UnitsByScope = Map<string, string[]>
 
@@ -150,6 +150,9 @@ export function buildFieldPermissionCheck<S extends Subject>(
   }
 }
 
-/** Whether the ability allows the action on any row at all: for navigation, never for data. */
+/**
+ * Whether the user may perform the action on at least some records of this type. Use it to decide whether to show a
+ * menu item or link. Never use it to authorise access to a particular record.
+ */
 export const canSome = <S extends Subject>(ability: Ability, action: Action<S>, type: S): boolean =>
   ability.can(action, type)

@@ -46,8 +46,8 @@ const compare = (field: string, operator: Operator, value: Value | Value[]): Per
 })
 
 /**
- * Whether a row fulfils the condition. An absent value counts as null, and null fulfils no positive comparison but `eq
- * null`.
+ * Whether a row satisfies a permission condition. A missing value is treated as null. Null matches `eq null` and can
+ * match a negated comparison such as `nin`, but fails every other comparison.
  */
 export function rowMatchesCondition(condition: PermissionCondition, row: Record<string, unknown>): boolean {
   if (condition.kind === 'compare') return evaluateComparison(condition, toDatabaseValue(row[condition.field]))

@@ -1,5 +1,5 @@
-// Skips per-user queries that would find nothing. Most users have no gift to report or pending request, so one cached
-// query for all users finds out who might.
+// Skips per-user queries that would return no rows. For example, most users have no pending request. One cached query
+// over all users shows who might have one, and the per-user query runs only for those users.
 import type {SelectQueryBuilder} from 'kysely'
 import {cached} from '../db/cache.ts'
 import {cachedQuery} from '../db/cached-query.ts'

@@ -42,9 +42,9 @@ export const subqueryHasId = (ids: Expression<unknown>, id: string | Expression<
   sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`
 
 /**
- * Splits the permitted rows into `{field, values}` branches, so that each can be read in order from an index. This
- * works for rules of the form `{field: value}` or `{field: {$in: [...]}}`. Returns null for other rules, which require
- * `visible`.
+ * Describes the rows that the user may access as a list of simple filters, each meaning '`field` is one of `values`'. A
+ * list page can read each filter's rows in order from an index. Returns null unless every permission rule has the form
+ * `{field: value}` or `{field: {$in: [...]}}`; the caller must then use `visible`.
  */
 export const listPermissionBranches = <S extends Subject>(
   ability: Ability,

@@ -12,8 +12,8 @@ import type {Rule, RuleVersion} from './rule.ts'
 import type {Facts, RecordedFactValue} from './subject.ts'
 
 /**
- * `open`: an act is still owed, or a state is still wrong. `late`: the duty was done after its deadline. `past`: the act
- * was done wrongly, or can no longer be done.
+ * The state of a rule breach. `open`: a required action is still outstanding, or the situation still violates the rule.
+ * `late`: the action was completed after its deadline. `past`: the action was done wrongly, or can no longer be done.
  */
 export type BreachState = 'open' | 'late' | 'past'
 
@@ -42,8 +42,9 @@ export function breachState(
 }
 
 /**
- * Returns one failed comparison for each act that is dated past its limit and is not among the `stated` values. A rule's
- * sentence often leaves these dates out, because the same sentence describes an act that is still overdue.
+ * Finds the actions that were completed after their deadline and whose dates the rule's message does not mention.
+ * `stated` holds the values that the message does mention. Returns the failed date comparison for each such action.
+ * Messages often omit the completion date, because the same text is used while the action is still outstanding.
  */
 export function listUnstatedLateDates(
   rule: Rule,
@@ -53,7 +54,8 @@ export function listUnstatedLateDates(
   const version = breachedVersion(rule, evaluation)
   if (!version || evaluation.dueOn === null) return []
   const isLateAct = ({reason}: Failure) => reason.fact in rule.subject.facts && dateLimits.includes(reason.operator)
-  // The earliest of several alternative acts is the act that fulfilled the duty.
+  // If any one of several actions satisfies the rule, the earliest action is the one that counts as having satisfied
+  // it.
   function unlessEarliestIsStated(alternatives: Failure[]) {
     const acts = alternatives
       .filter(isLateAct)
@@ -71,7 +73,10 @@ export function listUnstatedLateDates(
 const breachedVersion = ({versions}: Rule, {outcome, version}: Breach): RuleVersion | undefined =>
   outcome === 'breached' ? versions.find(({from}) => from === version) : undefined
 
-/** The comparisons of `requires` that are false. The reasons list those of `applies` first. */
+/**
+ * Returns the failed comparisons of the rule's `requires` condition. An evaluation lists the comparisons of the
+ * `applies` condition first, and those are skipped.
+ */
 function failedComparisons(
   {applies, requires}: RuleVersion,
   reasons: readonly EvaluationReason[],
@@ -86,8 +91,9 @@ function failedComparisons(
 }
 
 /**
- * Returns the exceeded limits that make a condition false. A limit whose alternative holds is left out, such as a deadline
- * that moved to the next working day. `selectAlternatives` may narrow down the limits within each `any`.
+ * Returns the comparisons that make a condition false because a date or number exceeds its limit. A comparison inside
+ * an `any` group is omitted if another member of the group is true, as when a deadline moved to the next working day.
+ * `selectAlternatives` can filter the comparisons returned for each `any` group.
  */
 function exceededLimits(
   condition: RuleCondition,
@@ -109,7 +115,10 @@ const upperLimits = [...dateLimits, 'lessThanInclusive', 'lessThan']
 const isExceeded = ({fact, operator, actual, expected}: EvaluationReason): boolean =>
   upperLimits.includes(operator) && fact !== 'asOf' && actual !== null && expected !== null
 
-/** A number is a time limit if the deadline is computed from the same parameter, as with the 72 hours of a notice. */
+/**
+ * Whether a comparison checks a time limit. A numeric comparison does so if its limit is a rule parameter that is also
+ * used to compute the deadline, such as the 72 hours allowed for sending a notice.
+ */
 const isTimeLimit = ({dueOn}: RuleVersion, {operator, value}: RuleComparison): boolean =>
   dateLimits.includes(operator) ||
   (isParameter(value) && dueOn.some(({day}) => Object.values(day.params ?? {}).includes(value.parameter)))

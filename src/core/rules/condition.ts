@@ -2,7 +2,8 @@
 import type {RecordedFactValue, RuleTerm} from './subject.ts'
 
 /**
- * A reference to a value: a fact, the check date `asOf`, or a term (a computed value) with its arguments in `params`.
+ * A reference, in a rule condition, to one of three values: a fact (a field of the record being checked), the check
+ * date `asOf`, or a term (a function whose arguments are in `params`).
  */
 export type FactReference = {fact: string; params?: Readonly<Record<string, TermArgument>>}
 /**
@@ -15,7 +16,8 @@ export type RuleComparison = FactReference & {operator: string; value: Operand}
 export type RuleCondition = {all: readonly RuleCondition[]} | {any: readonly RuleCondition[]} | RuleComparison
 
 /**
- * One alternative for calculating a date, such as a deadline. The first step whose `when` is true supplies the date.
+ * One way to calculate a date in a rule, such as its deadline. A rule lists several of these, and the first whose
+ * `when` condition is true supplies the date.
  */
 export type RuleDateStep = {when?: RuleCondition; day: FactReference}
 

@@ -16,8 +16,9 @@ export type EvaluationReason = {
 }
 
 /**
- * Why a result is undecided: facts that are not recorded, and Gregorian years without a holiday table. Otherwise both
- * are empty. `recordsBeginOn`: the duty lies before this day, on which the office's records begin.
+ * The missing data that left a rule result undecided. `facts` names the values that are not recorded, and
+ * `holidayYears` the Gregorian years without a holiday table. Both lists are empty for a decided result.
+ * `recordsBeginOn` is the date on which the office's records start, and is set if the duty arose before that date.
  */
 export type MissingRuleData = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
 

@@ -5,17 +5,26 @@ import type {Fact, Facts} from './subject.ts'
 export type Occurrence = {
   /** Identifies the occurrence within its record and rule, in at most 60 characters: a fiscal year, a number or an id. */
   key: string
-  /** What people call the occurrence, in Thai like the record's label. Empty if the record can have only one. */
+  /** The occurrence's display name, in Thai. Empty if the duty can occur only once for the record. */
   name: string
-  /** These facts replace those of the record. */
+  /** The values that the rule checks for this occurrence. They override the record's values of the same names. */
   facts: Facts
-  /** Nobody can do the act any more, for example because the matter was closed. An overdue act stays a breach. */
+  /**
+   * True if the duty can no longer be performed, for example because the case was closed. A duty that was already
+   * overdue remains a breach.
+   */
   hasLapsed?: boolean
-  /** The first day of a forbidden state, for a rule without a deadline. The result counts in that day's fiscal year. */
+  /**
+   * For a rule that prohibits a situation and has no deadline: the date on which the situation began. The result is
+   * reported under the fiscal year of that date.
+   */
   beganOn?: Day
 }
 
-/** The facts of an occurrence that is one act. `doneOn` is left out if the act was done on an unknown date. */
+/**
+ * Declares the two dates that rules check for one occurrence of a recurring duty: when its time limit starts
+ * (`countsFrom`) and when the duty was done (`doneOn`). Omit `doneOn` if the duty was done on an unknown date.
+ */
 export const occurrenceFacts = {
   countsFrom: {
     type: 'date',

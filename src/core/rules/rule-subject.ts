@@ -13,12 +13,13 @@ import type {Facts, Subject} from './subject.ts'
 export interface RuleSubject {
   subject: Subject
   /**
-   * The IDs of rules of one other subject that also apply to these records. The borrowing subject must supply those
-   * rules' facts, and has no rules of its own.
+   * The IDs of rules that were written for another record type but also apply to this type. They must all come from the
+   * same record type. This type must supply the values that those rules check, and has no rules of its own.
    */
   borrows?: readonly string[]
   /**
-   * The IDs of this subject's rules that do not apply to its own records, but only to a subject that `borrows` them.
+   * The IDs of rules that are declared for this record type but are not run on its records. They run only for another
+   * record type that lists them in `borrows`.
    */
   leaves?: readonly string[]
   /** The records' subject name in permissions and the audit trail, such as `Official`. */
@@ -28,15 +29,19 @@ export interface RuleSubject {
    * end). The facts are as of today or, as far as the records allow, as of the date `on`.
    */
   facts(deps: Deps, which: RecordBatch, on?: Day | null): Promise<RuleRecord[]>
-  /** Finds the form that resolves a result. `fact` is the first fact that is missing or fails the rule. */
+  /**
+   * Finds the form in which a user can fix a failed or undecided compliance check. `fact` names the first value that is
+   * missing or violates the rule.
+   */
   mend(subjectId: string, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
   /** Whether the user may correct the record. By default, this requires the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
   /**
-   * Selects the IDs of the records whose results also appear on another record's page, such as the entries of an order.
-   * Subjects that share a `record` must return the same IDs.
+   * Selects the IDs of the child records whose compliance results are also shown on `page`. For example, the page of a
+   * personnel order shows the results of its entries. All `RuleSubject`s with the same `record` must return the same
+   * IDs.
    */
   within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
   /**
@@ -71,16 +76,21 @@ export type ResolvingFormContext = {
   caller: Caller
   ruleId: string
   unitId: string | null
-  /** The key of the result's occurrence, or an empty text. */
+  /**
+   * For a recurring duty, the key of the occurrence that was checked, such as a fiscal year. Otherwise an empty string.
+   */
   occurrence: string
-  /** The act is over, so only a correction of the record could change the result. */
+  /** True if the duty can no longer be performed, so that only correcting the recorded data could change the result. */
   isPast: boolean
 }
 
 /**
- * The form that resolves a rule result. A plain path is offered to users who pass `mayMend`, and others are referred to
- * the `keeper` role. A form with other permissions states whether the user may submit it, and which role may.
- * `waitsFor` names what must happen before any form can be submitted. Null means that no form changes the result.
+ * Where a user can fix a failed or undecided compliance check.
+ * - A string is the form's path. It is shown to users who pass `mayMend`; other users are told to ask the responsible
+ * role (`keeper`).
+ * - `{href, isAllowed, role}` is a form with its own permissions: whether this user may submit it, and which role may.
+ * - `{waitsFor}` names who or what must be waited for first.
+ * - Null means that no form can change the result.
  */
 export type ResolvingForm =
   | string
@@ -103,7 +113,10 @@ export type RuleRecord = {
   facts: Facts
   /** For each rule that the record may owe several times, its occurrences, oldest first. Each gets its own result. */
   occurrences?: Readonly<Record<string, readonly Occurrence[]>>
-  /** No rule judges the record itself any more, as with a person who has left. Its occurrences keep their results. */
+  /**
+   * True if the record itself is no longer checked, as with an official who has left. The recurring duties listed in
+   * `occurrences` still have their results.
+   */
   onlyOccurrences?: boolean
 }
 

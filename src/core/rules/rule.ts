@@ -39,8 +39,9 @@ export type RuleParameters = Readonly<Record<string, number | string | readonly 
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
 /**
- * A comparison and its required result, which select a special-case sentence under `instead`. The first such sentence
- * whose comparisons all match replaces the default sentence.
+ * A test that selects an alternative message for a rule's result: one of the rule's comparisons, and whether it must be
+ * true or false. Alternative messages are listed under `instead`, and the first whose tests all pass replaces the
+ * default message.
  */
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
 const specialSentence = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})

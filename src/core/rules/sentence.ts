@@ -35,8 +35,9 @@ export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: L
 }
 
 /**
- * Returns the deadline that a result's sentence speaks of. In a duty of several steps, `dueOn` belongs to the last step
- * that was reached, while the breach may be that of an earlier step.
+ * Returns the deadline that is quoted in the message for a rule result. This can differ from the result's `dueOn` when
+ * a duty has several stages: `dueOn` is the deadline of the latest stage reached, but the message may report that an
+ * earlier stage was late.
  */
 export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | null {
   const {outcome, dueOn, version, reasons} = evaluation

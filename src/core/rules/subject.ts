@@ -48,7 +48,10 @@ export type Fact = Kind & {
   valueKeys?: Readonly<Record<string, string>>
 }
 
-/** What an argument refers to: one fact (or another term), several facts, or a parameter of the version. */
+/**
+ * Declares one argument of a function that rule conditions can call (`RuleTerm`). `from` says where the value comes
+ * from: one fact or another function's result, several facts, or a parameter of the rule.
+ */
 export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
 
 /**

@@ -23,8 +23,9 @@ export type NewEvent = {
 export type AlertValue = string | number | Alert | AlertValue[]
 
 /**
- * The message of an alert. Its key and values are stored, and are shown even to oversight officers who may not read the
- * record, unless the record is secret. `concerns` is an account that, like the actor, may not acknowledge the alert.
+ * The message of an alert to the oversight officers, stored as a translation key and its values. Officers see the
+ * message even if they may not read the affected record, unless that record is secret. The user who caused the alert
+ * may not acknowledge it, and neither may the account named in `concerns`.
  */
 export type Alert = {key: string; values?: Record<string, AlertValue>; concerns?: string | null}
 
@@ -46,7 +47,8 @@ export const isReadAccessEvent = (type: string): boolean =>
 
 /** Event types, besides read access, that are still allowed while the system clock is suspected to be wrong. */
 const clockIndependentTypes = [
-  // Other kinds of reading. The first export of the traffic log also records `traffic.begun`.
+  // Read-access events that `isReadAccessEvent` does not match. `traffic.begun` is included because the first export of
+  // the traffic log records it.
   /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened|traffic\.begun)$/,
   // Signing in and regaining access to an account.
   /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-))/,

@@ -63,7 +63,10 @@ function buildEventRows(keys: Keys, origin: EventOrigin, newEvent: NewEvent) {
   return {event, payload: body === null ? null : {eventId: id, salt, body}}
 }
 
-/** SHA-256 of salt and body, in hexadecimal: what the event keeps when its payload is deleted. */
+/**
+ * Hashes an audit event's payload with its salt (SHA-256, in hexadecimal). The hash is stored in the event and remains
+ * after the payload is deleted.
+ */
 export const hashPayload = (salt: string, body: string): string => hash('sha256', `${salt}\n${body}`, 'hex')
 
 /** The history of one record, newest first, with payloads where they still exist. */
@@ -131,7 +134,10 @@ export async function listEventPayloads(db: Reader, subject: string, subjectIds:
   return rows.map(({body, ...event}) => ({...event, ...readJson<Payload>(body)}))
 }
 
-/** Lists the `before` values of a field in all events of these types, across all records of the subject. */
+/**
+ * Lists the previous values of a field, as recorded in audit events of the given `types`. It covers all records of the
+ * record type `subject`.
+ */
 export async function listFormerFieldValues(db: Reader, subject: string, types: string[], field: string) {
   const rows = await db
     .selectFrom('event')

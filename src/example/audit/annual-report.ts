@@ -35,7 +35,8 @@ export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
       signApprovalRequest(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [
-    // The proposal freezes the figures, so the tort cases must be up to date before it.
+    // Submitting the annual report freezes its statistics. The tort liability cases that it counts must therefore be
+    // seeded first.
     {on: sent, does: () => seedTortCases(deps, sent)},
     {on: sent, does: propose},
     {on: decided, does: note},

@@ -50,7 +50,7 @@ export function addFieldworkSteps(scenario: EngagementScenario): void {
   })
 }
 
-/** During fieldwork, each paper is at a different stage. */
+/** While an example audit is still in fieldwork, each of its working papers is left at a different stage of review. */
 const fieldworkPaperStages: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
 
 const usualRequests: DemoRequest[] = [

@@ -7,7 +7,10 @@ export type DemoProcedure = {
   source: string
   result: string
   conclusion: string
-  /** The result and conclusion in a story that names this procedure as `passed`. */
+  /**
+   * The alternative result and conclusion for an example audit in which this procedure finds nothing wrong (see
+   * `DemoEngagement.passed`).
+   */
   whenPassed?: {result: string; conclusion: string}
   /** A random sample: how many out of how many. */
   drawn?: readonly [size: number, count: number]

@@ -16,8 +16,8 @@ import type {EngagementScenario} from './engagement-scenario.ts'
 import {matrixText} from './texts/engagements.ts'
 
 /**
- * A starter entry's ID and its test result; `none` means that the agency has no control. Rows are matched to the work
- * programme's procedures by index.
+ * One row of an example risk and control matrix: the ID of a built-in library entry, and the result of testing its
+ * control. `none` means that the agency has no such control. Each row belongs to the audit procedure at the same index.
  */
 type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
 

@@ -33,7 +33,8 @@ function addSchedulingSteps({story, ids, officials, put, later}: EngagementScena
   for (const {who, from, to, days, inYear} of story.slots ?? [])
     put(-24, 'chief-auditor', (tx) => {
       const start = fiscalYearStart(story.year)
-      // Slots count from the start of the fiscal year, but are shifted so that none begins before the fieldwork.
+      // An auditor's scheduled dates are offsets from the start of the fiscal year. They are moved later if they would
+      // otherwise begin before the fieldwork.
       const origin = start > later(-from) ? start : later(-from)
       const on = (day: number) => (inYear ? addDays(origin, day) : later(day))
       return scheduleAuditor(tx, {
@@ -49,7 +50,8 @@ function addSchedulingSteps({story, ids, officials, put, later}: EngagementScena
 }
 
 /**
- * Returns the lineage IDs of the items in a year's approved plan, keyed by the index of the example's auditable area.
+ * Maps the index of each example auditable area to its item in the year's approved audit plan. Items are identified by
+ * lineage ID, which stays the same across versions of the plan.
  */
 async function loadApprovedItemIds(tx: Tx, year: number): Promise<Record<number, string>> {
   const [unit] = await auditUnits(tx.db)

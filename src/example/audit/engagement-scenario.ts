@@ -40,7 +40,7 @@ export type EngagementScenario = {
   /** Returns the date this many days after the first day of fieldwork, even if it is in the future. */
   later: (days: number) => Day
   put: (days: number, account: string, act: Act) => void
-  /** Whether the story has reached this state. */
+  /** Whether this example engagement progresses at least as far as the given status. */
   reaches: (state: EngagementState) => boolean
 }
 

@@ -13,7 +13,10 @@ import {runnerOnDate} from '../acting.ts'
 import {textFile} from './text-file.ts'
 import {tortsText as text} from './texts/index.ts'
 
-/** A step: its kind, how many days after the finding's issue, and what its form says. */
+/**
+ * One event in an example tort liability case: its type, its date in days after the audit finding was issued, and the
+ * form values to record.
+ */
 type DemoTortStep = [kind: TortStepKind, after: number, form: Record<string, string>]
 
 function buildTortSteps(amount: number, day: (after: number) => string): DemoTortStep[] {

@@ -130,7 +130,8 @@ async function planAndSendNotice(house: MeetingContext, heldOn: Day, matters: re
     }
     return made
   })
-  // Follow-ups reach the agenda only at the end of the transaction that plans the meeting.
+  // Agenda items that follow up earlier resolutions are added at the end of the transaction that plans the meeting.
+  // Renaming them therefore needs a second transaction.
   await onDay(house, notice, '02:15', (tx) => retitleStandardItems(tx, id))
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
   await onDay(house, notice, '02:30', (tx) => sendMeetingNotice(tx, house.deps, id, input))
@@ -195,8 +196,9 @@ async function recordItemOutcome(
 }
 
 /**
- * Plans the meeting that the disciplinary case's scenario will later hold. It must be planned before the later meetings
- * exist, because a new agenda follows up all resolutions with open action items.
+ * Creates the meeting at which the example disciplinary case will be decided. A new agenda automatically lists every
+ * resolution with unfinished actions. This meeting must therefore be created before meetings with later dates, or its
+ * agenda would list their resolutions.
  */
 async function planOldestMeeting(house: MeetingContext, today: Day): Promise<void> {
   const day = addDays(today, -oldestMeetingDaysAgo)

@@ -52,8 +52,8 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
 }
 
 /**
- * Seeds the sub-commission's next meeting. Call this after the dockets are seeded, or their earlier steps would count
- * as changes since the meeting notice.
+ * Seeds the civil service sub-commission's next meeting. Call this after seeding the disciplinary cases. Otherwise the
+ * cases' past events would be shown as changes made after the meeting notice was sent.
  */
 export async function nextMeetingDemo(deps: Deps): Promise<void> {
   const {house, matter} = await secretMatter(deps)

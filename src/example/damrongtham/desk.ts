@@ -25,7 +25,10 @@ const letter = {
   petitionerKind: 'person',
 }
 
-/** Registers four additional cases, and merges, redacts and reveals the petitioner of the first. */
+/**
+ * Registers four more example petitions. The first demonstrates three features: merging duplicates, redacting personal
+ * data, and revealing the petitioner's identity.
+ */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
     const fields = {

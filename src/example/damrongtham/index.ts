@@ -1,4 +1,5 @@
-// The matters of the example province: those of the last fiscal year and of this one, each on its own day.
+// Seeds the example petitions to the Damrongtham Centre, the province's public complaints centre. Their dates are
+// spread over the last fiscal year and this one.
 
 import {type Caller, consoleActor, type Deps, transact} from '#core'
 import {type CentreLists, loadCentreLists} from '#modules/damrongtham/lists.ts'
@@ -21,7 +22,7 @@ import {permissionDemo} from './permission.ts'
 import {demoPetitions, firstNames, lastNames} from './stories.ts'
 import {deskText as text} from './texts/index.ts'
 
-/** The number of generated cases. `deskDemo` adds four more today. */
+/** The number of generated cases. `seedFrontDeskPetitions` adds four more, dated today. */
 const matterCount = 146
 
 const pickCyclically = <T>(list: readonly T[], at: number) => list[at % list.length] as T
@@ -87,8 +88,8 @@ async function seedExpiredMatters(deps: Deps, head: Caller, unitId: string, list
 }
 
 /**
- * Delegates the signing of last fiscal year's referrals to the Chief of the Provincial Office. This year's referrals
- * are that office's own letters.
+ * Authorises the Chief of the Provincial Office to sign last fiscal year's letters that refer petitions to agencies.
+ * This year's letters need no delegation, because the Provincial Office sends them in its own name.
  */
 async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())

@@ -122,7 +122,7 @@ const stories: DisputeStep[][] = [
 
 const firms = [handlingText.firms.shop, handlingText.firms.partnership, handlingText.firms.company]
 
-/** What was bought in each story, by the story's title. */
+/** The goods bought in each example consumer dispute, keyed by the petition's title. */
 const purchases: Record<string, Record<string, string>> = {
   [casesText.mower.title]: {
     goods: handlingText.purchases.mower.goods,
@@ -176,7 +176,10 @@ export async function consumerDemo(
   }
 }
 
-/** The steps that follow a referral letter for each target stage, with the days since the case was received. */
+/**
+ * The events to record after an example petition is referred to an agency, for each stage that the referral should
+ * reach. Each event is dated in days since the petition was received.
+ */
 const referralSteps = {
   proposed: [],
   sent: [],

@@ -1,5 +1,5 @@
-// Seeds the example's ethics and PMQA duties. Openness is seeded later, with internal control, because it publishes
-// that module's live pages.
+// Seeds the example's annual work on ethics and on the Public Sector Management Quality Award (PMQA). The transparency
+// disclosures are seeded later, with internal control, because they publish pages generated from that module's data.
 import type {Deps} from '#core'
 import {ethicsDemo} from './ethics.ts'
 import {pmqaDemo} from './pmqa.ts'

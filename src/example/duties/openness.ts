@@ -1,4 +1,5 @@
-// Openness in the example province: last year published, scored and closed; this year begun.
+// Seeds the example province's annual transparency disclosures. Last year's are published, scored and closed; this
+// year's are in progress.
 
 import type {Deps, Tx} from '#core'
 import {readJson} from '#lib'

@@ -20,7 +20,10 @@ export const runnerForAccount =
     return transact(deps, caller, (tx) => act(tx, deps))
   }
 
-/** Completes a duty item. Its evidence is the item's live page if that has content, or else a link. */
+/**
+ * Marks one checklist item of an annual duty as done. The evidence is the page that Mukda generates for the item or, if
+ * that page is empty, a web link.
+ */
 async function completeItem(
   tx: Tx,
   deps: Deps,

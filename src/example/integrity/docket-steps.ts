@@ -112,7 +112,10 @@ export const docketFormStep =
       await takeStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 
-/** Records a charge, and puts the date of the act before its time and place. */
+/**
+ * Returns a seeding step that records a disciplinary charge. The alleged misconduct is dated `actDaysBefore` days
+ * earlier, and that date is prepended to the text describing its time and place.
+ */
 export const datedChargeStep =
   (actDaysBefore: number, typed: Record<string, string>): DemoDocketStep =>
   (scene) => {

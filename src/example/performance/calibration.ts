@@ -43,7 +43,10 @@ export async function demo(deps: Deps): Promise<void> {
     await (round.endsOn < today ? seedFinishedRound : seedRunningRound)(deps, round)
 }
 
-/** The governor decides the announcement, and it is published a few days before the round begins. */
+/**
+ * Seeds the announcement of an appraisal round. The governor approves the announcement, which is published a few days
+ * before the round begins.
+ */
 async function seedAnnouncement(deps: Deps, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
   const approvalRequestId = await runAsAccount(depsOnDate(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
     proposeRound(tx, deps, id, {route: 'governor', note: null}),

@@ -32,7 +32,8 @@ function buildEntries(person: Person, at: number, today: Day): NewEntry[] {
     entry('belonging', enteredOn, null, {
       ministry,
       department,
-      // For a few officials, the administration is left unknown.
+      // For a few officials, the example does not record whether the position belongs to the provincial or the central
+      // administration.
       administration: at % 25 === 3 ? null : 'provincial',
       registerKeeper: department,
       payer: department,

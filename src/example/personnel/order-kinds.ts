@@ -34,7 +34,7 @@ export async function seedOtherOrderKinds(context: OrderSeedContext): Promise<vo
 
 type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
 
-/** Adds an official as HR does when his papers arrive. */
+/** Creates the personnel file of a newly hired official, using the same action as HR. */
 async function createNewcomer({deps, caller, today}: OrderSeedContext, post: Post, who: Newcomer): Promise<string> {
   const {enteredOn, nationalId, title, firstName, surname} = who
   const day = (of: Day) => formatDay(of, 'th', 'numeric')
@@ -198,8 +198,8 @@ async function seedDepartures(context: OrderSeedContext): Promise<void> {
 }
 
 /**
- * Somebody acts for the Chief of the Provincial Office during his absence, and the Chief delegates a power from next
- * month on.
+ * Seeds two orders. One appoints an acting Chief of the Provincial Office for the Chief's absence. In the other, the
+ * Chief delegates part of the Chief's authority from next month.
  */
 async function seedActingAndDelegation(context: OrderSeedContext): Promise<void> {
   const {deps, today} = context

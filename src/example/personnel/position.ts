@@ -55,7 +55,8 @@ function buildPosition(holder: Holder, at: number): {post: NewPost} {
     unitId: lent ? (parentId ?? unitId) : unitId,
     ministry,
     department: `สำนักงานปลัด${ministry}`.slice(0, 60),
-    // For a few positions, the administration is left unknown.
+    // For a few positions, the example does not record whether they belong to the provincial or the central
+    // administration.
     administration: at % 25 === 3 ? null : 'provincial',
     registerKeeper: null,
     payer: null,

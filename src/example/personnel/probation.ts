@@ -3,8 +3,8 @@ import {saveProbationEvaluation} from '#modules/personnel/probation/evaluation.a
 import {addDays, addMonths} from '#thai'
 
 /**
- * Records a date for each probation evaluation counted in a personnel file: a week before the end of each three months
- * of probation.
+ * Gives each of an official's probation evaluations a date, because the personnel file only holds their number. Each
+ * evaluation is dated a week before the end of its three-month period.
  */
 export async function seedProbationEvaluationDates(deps: Deps, caller: Caller, id: string): Promise<void> {
   const row = await deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()

@@ -1,4 +1,5 @@
-// What the personnel module does for the example's round of salary increases.
+// Seeds the personnel records that the example salary round needs: declarations that leave records are complete, and
+// the approval and issue of the round's orders.
 
 import type {Deps} from '#core'
 import {findFiscalHalfYear} from '#modules/personnel/leave/leave.ts'

@@ -27,7 +27,10 @@ import {numberMemoranda} from '../audit/memorandum-numbers.ts'
 import {seedNextExternalAssessment} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
 
-/** Gaps by practice. Each was found in all assessments made more than `until` fiscal years ago. */
+/**
+ * The example shortcomings, keyed by the audit practice that they concern. A shortcoming appears in every assessment
+ * older than `until` fiscal years, and is fixed in later ones.
+ */
 const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
   '1000.1': {until: 2, ...text.gaps.charter},
   '1220.1': {until: 0, ...text.gaps.review},
@@ -56,8 +59,8 @@ const findAuditUnitId = async ({db}: {db: Reader}): Promise<string> => (await au
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
-  // The demo accounts hold office only from about this date, so earlier assessments are entered from paper on this
-  // date.
+  // The demo users' roles begin at about this date, so they cannot do anything earlier. Older assessments are therefore
+  // entered on this date, as if copied from paper records.
   const entered = addMonths(fiscalYearStart(year - 2), -2)
   const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
   await recordReport(deps, entered, lastFromOutside)
@@ -166,8 +169,8 @@ async function scoreAllPractices(tx: Tx, id: string, ago: number): Promise<void>
 }
 
 /**
- * Gives every improvement an owner and a due date, and completes and verifies those whose gap the next assessment no
- * longer finds.
+ * Assigns an owner and a due date to every improvement action. If the next example assessment no longer reports the
+ * shortcoming, the action is also marked as completed and verified.
  */
 async function seedImprovementPlan(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
   for (const [at, action] of (await listAssessmentImprovements(deps.db, id)).entries())

@@ -43,8 +43,8 @@ const kinds = {
 export type FileKind = keyof typeof kinds
 export const allFileKinds = Object.keys(kinds) as FileKind[]
 /**
- * The file types accepted by default. Old Office files are accepted only on request, because their author metadata
- * cannot be removed.
+ * The file types accepted by default. Old Office formats (.doc, .xls, .ppt) are accepted only if the caller lists them
+ * explicitly, because their author metadata cannot be removed.
  */
 const fileKinds = allFileKinds.filter((kind) => !oldOfficeKinds.some((old) => old === kind))
 
@@ -84,7 +84,9 @@ export async function detectFileKind(
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
   const {mediaType, extensions} = kinds[kind] as Kind
   if (extensions.includes(extension)) return {ok: true, name, mediaType}
-  // For text, the extension must match the content: a script is also text, and text can begin like any other file type.
+  // Reject the file instead of correcting its extension if either the extension or the content indicates plain text.
+  // Detection is unreliable for text: a script is also text, and a text file may begin with the signature of another
+  // format.
   if (extension !== '' && (plainText.has(kind) || plainText.has(extension)))
     return refuse('misnamed', {extension, found: kind})
   // Replace a wrong extension, which phones and chat apps often give pictures. In a name like 'ภาพ 12.10.69', the last

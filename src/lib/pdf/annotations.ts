@@ -57,7 +57,8 @@ export function needsAppearance(annotation: PDFDict, form: PdfEntry): boolean {
   if (!look) return ['V', 'AS', 'MK'].some((key) => getInheritedEntry(annotation, key))
   if (!['Tx', 'Ch'].includes(readPdfString(getInheritedEntry(annotation, 'FT'))) || !getInheritedEntry(annotation, 'V'))
     return false
-  // An appearance that draws no text is left over from the blank form.
+  // If the field has a value but its stored appearance draws no text, the appearance dates from before the form was
+  // filled in and must be redrawn.
   return (
     hasStaleAppearances(form) ||
     (fieldText(annotation) !== '' && !/[^(<][)>]\s*Tj|TJ|Do|['"]/.test(readPdfString(look)))

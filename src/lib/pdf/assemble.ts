@@ -24,8 +24,9 @@ const drawFormOperators = (key: string, scale: number, x: number, y: number) =>
   `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
 
 /**
- * Builds the final pages of a combined PDF. `pdf` is PDFKit's output: one page for each entry of `leaves` that does not
- * repeat, then one for each character (`signs`) used in page numbers.
+ * Builds the final pages of a combined PDF. `leaves` describes those pages. `pdf` is PDFKit's intermediate output,
+ * which has one page for each entry of `leaves` whose `repeats` is false. It ends with one extra page for each
+ * character in `signs`; the page numbers are composed from these characters.
  */
 export function assembleBookPages(pdf: PDFDocument, leaves: readonly BookPage[], signs: readonly string[]): BoundBook {
   const {context} = pdf

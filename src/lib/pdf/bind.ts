@@ -1,5 +1,5 @@
-// Builds a combined PDF (a book). PDFKit lays out Mukda's text, bookmarks, headers and footers, and `assembleBookPages`
-// then adds the imported pages and page numbers.
+// Builds a combined PDF (a book). PDFKit lays out Mukda's text, bookmarks, headers and footers, and
+// `assembleCombinedPdfPages` then adds the imported pages and page numbers.
 import {assembleBookPages, type BookPage} from './assemble.ts'
 import {
   a4PageSize,

@@ -14,15 +14,18 @@ type SectionContent = {blocks: Block[]} | {pdf: number; pages: number} | {pictur
 
 export type Section = {
   id: string
-  /** The section's content. It determines how many page numbers the section takes, even if `instead` is printed. */
+  /**
+   * The section's content. Its length determines how many page numbers are reserved for the section, even when the
+   * replacement text in `instead` is printed in its place.
+   */
   content: SectionContent
   /**
    * Replacement text that is printed instead of the content, on at most as many pages. An empty list prints nothing.
    */
   instead?: Block[]
   /**
-   * Explicit page numbers, if they do not continue from the previous section. `instead` is padded with blank pages to
-   * match them.
+   * The page numbers to print, if they do not simply continue from the previous section. If the replacement text in
+   * `instead` is shorter, blank pages are added so that every number has a page.
    */
   labels?: string[]
   /** The text at the top of each page. */
@@ -53,16 +56,19 @@ export type PendingPdfTrailer = {offsets: (number | undefined)[]; length: number
 /** A placeholder for a stamp: its name, the page orientation, and the PDF object number reserved for it. */
 export type StampPlaceholder = {stamp: string; isWide: boolean; object: number}
 
-/** A book's PDF without its final part, which holds the stamps of one copy. `body` alone is not a valid PDF. */
+/**
+ * The part of a combined PDF that all copies share. Each copy is completed by appending its own stamp texts and the PDF
+ * trailer, so `body` alone is not a valid PDF.
+ */
 export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer; blanks: StampPlaceholder[]}
 
 /** The text of each stamp by its name. */
 export type Stamps = Record<string, string>
 
 /**
- * The result of examining an uploaded PDF. In `text`, a form feed ends each page. `flat` is a copy with the form fields
- * and comments drawn in that a browser would omit. `unfaithful` means that the PDF opens, but would look different in a
- * book than in a viewer.
+ * The result of examining an uploaded PDF. In `text`, a form feed ends each page. `flat` is set if a browser would fail
+ * to show some form fields or comments, and is a copy with those drawn into the pages. `unfaithful` means that the file
+ * opens, but its pages would look different once merged into a combined PDF.
  */
 export type PdfExamination =
   | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}

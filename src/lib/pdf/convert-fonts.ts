@@ -37,7 +37,8 @@ const unitsPerEm = 1527
 const units = (thousandths: number) => Math.round((thousandths * unitsPerEm) / 1000)
 
 /**
- * The TH Sarabun widths of frequent characters that have a different width in Sarabun. Bold characters are 5 % wider.
+ * Character widths from the TH Sarabun font, which the substitute font must match. Only frequent characters whose width
+ * differs in the bundled Sarabun font are listed. Bold characters are 5 % wider.
  */
 const widths = {' \u00a0-': 216, '.,': 162, _: 352, '0123456789': 362, bdpqo: 401, hnu: 390, e: 374, c: 331, m: 601}
 

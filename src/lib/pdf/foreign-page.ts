@@ -46,7 +46,8 @@ export async function openPdfAsViewed(
     const standsIn = getPdfEntry(pdf.catalog, 'AcroForm', 'XFA') ?? getPdfEntry(pdf.catalog, 'Collection')
     return {pdf, isFaithful: layers && looks.every(Boolean) && !standsIn, isDrawn: looks.length > 0}
   } catch {
-    // Do not throw: a file accepted by an earlier version must not prevent its book from being built.
+    // Do not throw. An earlier Mukda version may already have accepted this file, and the combined PDF that includes
+    // the file must still build.
     return {pdf, isFaithful: false}
   }
 }

@@ -49,7 +49,10 @@ export function bindBook(book: Book, files: Uint8Array[], progress = (_done: num
   return runInWorker(pdfWorkerUrl, {book, files} satisfies PdfWorkerTask, progress, {...pdfWorkerLimits, handed})
 }
 
-/** Completes one copy of a book with its stamps. Returns the PDF as chunks: the shared body and this copy's ending. */
+/**
+ * Completes one copy of a combined PDF by adding that copy's stamp texts. Returns two chunks to be sent in order: the
+ * body that all copies share, and this copy's stamps with the PDF trailer.
+ */
 export async function buildStampedCopy({body, ...bound}: BoundBook, stamps: Stamps): Promise<Uint8Array[]> {
   return [
     body,

@@ -15,7 +15,10 @@ import {
 
 export const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
 
-/** Whether a layer, a membership of layers or an expression over them is shown when the file is opened. */
+/**
+ * Whether optional PDF content is visible when the file is opened. Accepts a single layer, a membership dictionary (a
+ * rule over several layers), or a Boolean expression over layers.
+ */
 function isLayerVisible(layer: PdfEntry, settings: PdfEntry): boolean {
   const statesOf = (list: PdfEntry) =>
     readPdfList(list).flatMap((each) =>

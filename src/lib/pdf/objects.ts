@@ -64,7 +64,7 @@ export const visibleAnnotations = ({node}: PDFPage): PDFDict[] =>
     .filter((each) => each instanceof PDFDict)
     .filter((each) => !((readPdfNumber(getPdfEntry(each, 'F')) ?? 0) & hiddenFlags))
 
-/** The appearance that is stored with an annotation. */
+/** Returns a PDF annotation's appearance stream (the stored instructions for drawing it), or null if it has none. */
 export function getAppearanceStream(annotation: PDFDict): PDFRawStream | null {
   const normal = getPdfEntry(annotation, 'AP', 'N')
   const state = getPdfEntry(annotation, 'AS')

@@ -22,7 +22,8 @@ export async function buildStampedEnding({end, blanks}: Omit<BoundBook, 'body'>,
   const context = PDFContext.create()
   if (blanks.length === 0) return writePdfEnd(context, end)
   context.largestObjectNumber = Math.max(end.offsets.length - 1, ...blanks.map(({object}) => object))
-  // Only the drawings are used, and for a later PDF version PDFKit would also write metadata.
+  // Use PDF version 1.3, because PDFKit adds metadata for later versions. This temporary document is needed only for
+  // its drawings of the stamps.
   const sheet = createPdfKitDocument({pdfVersion: '1.3'})
   for (const {stamp, isWide} of blanks) {
     const text = stamps[stamp]

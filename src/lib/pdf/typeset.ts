@@ -117,8 +117,8 @@ type RowLine = {cells: {text: string; width: number; number: boolean}[]; opens: 
 export type PositionedLine = {text: string; look: ParagraphStyle; y: number; pageOf?: string | undefined; row?: RowLine}
 
 /**
- * A line that has no position yet. `needs` is the number of lines that must still fit on the page, and `head` is the
- * table header to repeat after a page break.
+ * A line of text that has not been placed on a page yet. A new page is started unless there is room for `needs` lines.
+ * For a line in a table, `head` is the header to repeat on the new page.
  */
 type UnplacedLine = Omit<PositionedLine, 'y'> & {before?: number; needs?: number; head?: Omit<PositionedLine, 'y'>[]}
 
@@ -172,8 +172,9 @@ const table = {size: 11, minSize: 5, padding: 0.4, maxWord: 12, maxLines: 8}
 const total = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum + each, 0)
 
 /**
- * Calculates a table's font size and column widths. Each column gets room for its longest word, in a smaller font if
- * necessary. The remaining width is shared in proportion to each column's further need.
+ * Calculates a table's font size and column widths. Each column first gets room for its longest word, in a smaller font
+ * if necessary. Any remaining width is shared out in proportion to how much more each column would need to avoid
+ * wrapping.
  */
 function layOutColumns(sheet: PdfKitDocument, {head, rows}: TableBlock): {size: number; widths: number[]} {
   const columns = (rows[0] ?? []).map((_, at) => [head, ...rows].flatMap((row) => row[at]?.text.split('\n') ?? []))

@@ -1,5 +1,6 @@
-// Writes a PDF in two parts, so that many copies can share everything but their last few objects. pdf-lib writes only
-// whole files, and an incremental update holding the stamps could simply be cut off.
+// Writes a PDF in two parts: a body that all copies share, and an ending with each copy's own stamps. pdf-lib cannot do
+// this, because it writes only whole files. A standard incremental update is not used, because a recipient could cut it
+// off and get a valid PDF without stamps.
 import {type PDFContext, PDFRef, PDFTrailer, PDFTrailerDict} from '@cantoo/pdf-lib'
 import type {PendingPdfTrailer} from './book.ts'
 

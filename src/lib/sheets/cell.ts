@@ -28,7 +28,10 @@ export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: 
  */
 export type MergedRange = {top: number; left: number; bottom: number; right: number}
 
-/** The rows from `first` to `last`, compressed by `packRows`. `hasWords` is true if any of them passes `isTextRow`. */
+/**
+ * A compressed block of spreadsheet rows, numbered `first` to `last` (see `packRows`). `hasWords` is true if any row in
+ * the block looks like column headings.
+ */
 export type PackedRows = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
 
 export type Sheet = {

@@ -43,8 +43,9 @@ export function* decodeTextChunks(bytes: Uint8Array): Generator<string, undefine
 }
 
 /**
- * Whether the bytes are UTF-8, possibly damaged, rather than Windows-874. Only decoded Thai letters count as evidence,
- * because Windows-874 forms valid UTF-8 pairs by chance. It forms a Thai letter only rarely, from a syllable like เธอ.
+ * Guesses whether text is UTF-8 (possibly damaged) rather than the Thai encoding Windows-874. Windows-874 bytes often
+ * form valid UTF-8 by chance, so only sequences that decode to Thai letters count as evidence. Windows-874 text rarely
+ * produces such a sequence; the syllable เธอ is one that does.
  */
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   if (isUtf8(bytes) || (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf)) return true
@@ -53,7 +54,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
   return text.replace(/[^ก-๛]+/g, '').length > text.replace(/[^\ufffd]+/g, '').length
 }
 
-/** Converts decoded text to a cell: null if it is empty, and a `BadCell` if it had invalid bytes. */
+/** Converts decoded text to a cell: null if the text is empty, and an `UnreadableCell` if it had invalid bytes. */
 export function textCell(text: string): Cell {
   if (text === '') return null
   return text.includes(replacement) ? {bad: 'bytes', text} : text

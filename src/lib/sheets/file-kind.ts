@@ -30,7 +30,10 @@ const bareRecords = /^090[0248][01].00/
 const oldOfficeMark = 'd0cf11e0a1b11ae1'
 /** The name of the stream that holds an encrypted workbook. */
 const encryptedPackage = Buffer.from('EncryptedPackage', 'utf16le')
-/** The names of the stream that holds an .xls, which a Word file of the same age lacks. */
+/**
+ * The names of the workbook stream inside an .xls file. Old Word files use the same container format, so this stream is
+ * what distinguishes a spreadsheet.
+ */
 const workbookStreams = ['Workbook', 'WORKBOOK', 'Book', 'BOOK'].map((name) => Buffer.from(`${name}\0`, 'utf16le'))
 const odsMark = `mimetype${sheetMediaTypes.ods}`
 const markup =

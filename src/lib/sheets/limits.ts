@@ -39,7 +39,7 @@ export const maxSheetRowNumber = 1_048_576
 /** The maximum number of characters that spreadsheet programs allow in a cell. */
 export const maxCellCharacters = 32_767
 
-/** The kinds of file and their limits in one sentence, for a page that asks for a table. */
+/** Builds the help text for a spreadsheet upload field, which states the accepted file types and their limits. */
 export const sheetLimitsMessage = (rows: number = sheetLimits.rows): Message => ({
   key: 'sheet.limits',
   values: {

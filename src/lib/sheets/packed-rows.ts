@@ -6,7 +6,10 @@ import {clearCoveredCells} from './merged-cells.ts'
 
 export const rowsPerPackedBlock = 250
 
-/** A chunk size large enough for each result to have one buffer of its own, shared with nothing else. */
+/**
+ * Compression options with a chunk size large enough to hold a whole result. Each result then has its own buffer, which
+ * can be freed without affecting other data.
+ */
 const singleChunkOptions = {chunkSize: 256 * 1024}
 const fastCompressionOptions = {...singleChunkOptions, params: {[constants.ZSTD_c_compressionLevel]: 1}}
 

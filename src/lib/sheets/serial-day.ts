@@ -3,12 +3,18 @@
 import {addDays, buddhistOffset, dayFromParts, daysInMonth, isDay} from '#thai'
 import {type BadCell, type DateCell, plainDigits} from './cell.ts'
 
-/** Serial 60 is 29 February 1900, a day that never existed; from 61 on (1 March 1900) the count is right. */
+/**
+ * The first spreadsheet date serial that is reliable: 61, or 1 March 1900. Excel wrongly treats 1900 as a leap year, so
+ * serial 60 is a date that never existed.
+ */
 const firstTrueSerial = 61
 const dayZero = '1899-12-30'
 const days1904 = 1462
 const lastSerial = 2_958_465
-/** A spreadsheet rounds to the second before it shows a day. */
+/**
+ * Half a second, as a fraction of a day. It is added before the time is dropped, because spreadsheets round to the
+ * nearest second and so show 23:59:59.7 as the next day.
+ */
 const halfSecond = 0.5 / 86_400
 const minBuddhistYear = 2401
 const minGregorianYear = 1900

@@ -11,7 +11,7 @@ const buddhistDay = '[$-107041E]d mmm yyyy;@'
 const minWidth = 12
 const maxWidth = 60
 
-/** The parts of a workbook around its one sheet: `[name, xml]`. */
+/** Builds all XML files of a single-sheet .xlsx archive except the worksheet itself, as `[path, xml]` pairs. */
 export const workbookFrame = (sheet: string): [string, string][] => [
   ['[Content_Types].xml', contentTypes],
   ['_rels/.rels', relations([['officeDocument', 'xl/workbook.xml']])],

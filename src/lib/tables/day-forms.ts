@@ -1,5 +1,5 @@
-// Determines the date format of each column. A column has one format: what some cells prove applies to all, and any
-// remaining ambiguity becomes one question for the user.
+// Determines the date format of each imported column. All cells of a column are assumed to share one format: for
+// example, 25/7/1984 shows that the whole column puts the day first. If no cell settles the format, the user is asked.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
 import {
@@ -27,8 +27,8 @@ type DateContext = {
 
 const sampleRows = 200
 /**
- * The share of a column's dates that must use a notation for it to count as the column's own. Rarer notations may be
- * typing errors.
+ * The minimum share of a column's dates that must use a notation, such as two-digit years, for the notation to be
+ * considered intentional. A rarer notation may be a typing error.
  */
 const minUsualShare = 0.1
 const majorityShare = 0.8

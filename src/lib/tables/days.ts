@@ -5,7 +5,8 @@ import type {CellValueError} from './form.ts'
 import {tableMessage} from './question-collector.ts'
 
 /**
- * How a column's dates are interpreted. Each string field is the answer to a question, or null while it is unanswered.
+ * How to interpret the dates in an imported column. Each string field settles one ambiguity, such as whether the day or
+ * the month comes first, and is null until that ambiguity is resolved.
  */
 export type ColumnDateFormat = {
   order: string | null

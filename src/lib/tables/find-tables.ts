@@ -87,7 +87,10 @@ const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(c
 const countKnownHeadings = ({cells}: Row, reader: HeadingReader): number =>
   cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length
 
-/** Whether a row divides the headings above it by period: `6 เดือน`, `9 เดือน`, `12 เดือน`. */
+/**
+ * Whether a row consists of subheadings that name periods, such as `6 เดือน`, `9 เดือน`, `12 เดือน` (6, 9 and 12
+ * months).
+ */
 function namesPeriods({cells}: Row, reader: HeadingReader): boolean {
   const others = cells.filter((cell) => !isEmptyCell(cell) && !(typeof cell === 'string' && reader.knows(cell)))
   return others.length > 0 && others.every((cell) => typeof cell === 'string' && reader.isPeriod(cell))
@@ -99,7 +102,8 @@ function namesPeriods({cells}: Row, reader: HeadingReader): boolean {
  */
 function findHeadingsAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): HeadingRange {
   const heads: HeadingRange[] = [{from, to: from + 1, score: 0}]
-  // A ledger entry always has digits, so a row without any may hold one half of two-row headings.
+  // In a ledger, every data row contains digits. A row without digits may therefore be the upper or lower half of a
+  // two-row heading, even if none of its words is recognised.
   const mayBeHalves = (row: Row) => reader.entries && !hasFigures(row)
   const mayName = (row: Row) => !holdsValues(row) && (mayBeHalves(row) || countKnownHeadings(row, reader) > 0)
   if (!rows.slice(from, from + maxHeadingRows).some(mayName)) return heads[0]!

@@ -25,8 +25,9 @@ export type ImportColumnKind =
 export type CellValueError = {problem: Message; hint: Message | null}
 
 /**
- * The error for an unrecognised value. If it has `choices` (closest first), the user is asked what the value means, and
- * `scope` is the context in which the answer applies. With `alone`, the row is rejected with only this error.
+ * The error for a cell whose value is not recognised. If `choices` is set, the user is asked which of them was meant
+ * (closest match first). `scope` limits where that answer is reused. If `alone` is set, the row's other errors are not
+ * reported.
  */
 export type UnknownValueError = CellValueError & {
   choices?(): readonly ImportAnswerChoice[]
@@ -64,8 +65,8 @@ export type Column<F extends string = string> = {
   /** Headings that are used only if the table has no other match, such as 'amount lent' for 'amount outstanding'. */
   fallback?: readonly (string | RegExp)[]
   /**
-   * Unrecognised headings that might also mean this column. If the table has one, the user must confirm the matched
-   * column.
+   * A pattern for headings that are not accepted for this column but might hold the same data. If the file has such a
+   * heading in addition to the matched one, the user is asked which column to import.
    */
   rivals?: RegExp
   /**
@@ -82,7 +83,10 @@ export type Column<F extends string = string> = {
   /** The number of decimal places. A `number` with more, as from a formula, is rounded and the user is warned. */
   places?: number
   needed?: boolean
-  /** For a `needed` column: the table is still accepted if none of its columns could be this one. */
+  /**
+   * Relaxes `needed`: the file may lack this column, provided that none of its other columns looks as if it could hold
+   * this data.
+   */
   dispensable?: boolean
   /** Marks a column that identifies who or what a row is about. A row without any key value is not a record. */
   key?: boolean
@@ -96,8 +100,8 @@ export type Column<F extends string = string> = {
    */
   applies?(values: Partial<Record<F, string>>): boolean
   /**
-   * The value may come from a group heading between the rows instead of a column or, if the column is `needed`, from
-   * the title.
+   * If true, the file need not have a column for this value. The value can come from a heading row above a group of
+   * records, such as an office name above its staff. For a `needed` column it can also come from the table's title.
    */
   between?: boolean
   /** Whether a text looks like a value of this column, for cases where `kind` cannot tell. */
@@ -132,7 +136,10 @@ export type KnownLayout<F extends string = string> = {
   marks: readonly RegExp[]
   /** Headings that mean something else here than in other tables. */
   means?: Partial<Record<F, RegExp>>
-  /** Headings that may have no cells in the data rows, so that all later cells are shifted left. */
+  /**
+   * A pattern for headings that may appear in the heading row without a corresponding cell in the data rows. All later
+   * data cells are then further left than their headings and must be realigned.
+   */
   phantoms?: RegExp
   /** If true, a record continues in the following rows whose first column is empty. */
   wraps?: boolean
@@ -147,7 +154,8 @@ export type ImportTarget = {
   /** The expected period. `round` is its number within the year, by default that of the half-year in which it ends. */
   period?: {from: Day; to: Day; round?: number}
   /**
-   * The expected agency. `own` and `others` are the names of this agency and of all others, normalised by `wordKey`.
+   * The agency that the import is for. `own` lists that agency's names and `others` the names of all other agencies,
+   * normalised by `normaliseForMatching`.
    */
   agency?: {name: string; own: readonly string[]; others: readonly string[]} | undefined
 }

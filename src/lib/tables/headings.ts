@@ -24,7 +24,10 @@ export type Heading = {
   isOfDay: boolean
   /** True if the heading's meaning varies between files, so the user's answer is not saved. */
   isVague: boolean
-  /** Set if the heading names a year, period or agency other than the import's. Holds the values for the question about that. */
+  /**
+   * Set if the heading names a different year, period or agency from the one being imported. Holds the placeholder
+   * values for the message that asks the user about the mismatch.
+   */
   otherTarget?: Record<string, string>
 }
 
@@ -33,19 +36,23 @@ export type HeadingMatch = {column: Column; rank: number}
 /** The answer which means that a column or sheet is not imported. */
 export const ignoreAnswer = 'unread'
 export const answeredRank = -1
-/** The rank from which a heading matches only if extra words, such as a note in brackets, are ignored. */
+/**
+ * The penalty for a heading that matches a column only when extra words, such as a note in brackets, are ignored.
+ * Matches are ranked by number, and the lowest rank wins.
+ */
 export const qualifiedHeadingRank = 200
 export const fallbackRank = 1000
 /**
- * The rank from which a heading matches only after the period that it names is removed. Any direct match takes
- * precedence.
+ * The penalty for a heading that matches a column only after a period such as '9 months' is removed from it. The lowest
+ * rank wins, so any direct match is preferred.
  */
 export const periodHeadingRank = 5000
 /**
- * Ranks below this are matches of a column's declared `heading`. Its alternative headings (`also`) start at this rank.
+ * The rank of a match with a column's first alternative heading (`also`). A match with the column's main `heading` has
+ * a lower rank, and the lowest rank wins.
  */
 export const alternativeHeadingRank = 10
-/** The rank from which the user must confirm a heading's meaning. */
+/** A match between a heading and a column with this rank or higher is uncertain, so the user must confirm it. */
 export const vagueRank = 10_000
 
 /** Matches headings of values that belong to another time or person, such as 'former' or 'spouse', and of remarks. */

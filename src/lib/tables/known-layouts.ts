@@ -26,8 +26,8 @@ export function withKnownLayout(table: DetectedTable, form: TableForm, asking: Q
   const headings = alignHeadingsWithCells(table, layout, asking).map((heading) => {
     const column = form.columns.find(({field}) => layout.means?.[field]?.test(wordKey(heading.label)))
     const known = column ? [{column, rank: 0}] : heading.plainMeanings
-    // A layout has its own question IDs, so answers saved for other tables do not apply. An answer that overrides the
-    // layout applies only to the current file.
+    // Add the layout's name to the question ID, so that column choices that the user saved for other tables are not
+    // reused here. If the user overrides a column that the layout defines, the choice applies only to this file.
     const id = `${heading.id}:${layout.name}`
     const answered = answeredColumn(form.columns, asking.answers[id])
     const meanings = answered ? [{column: answered, rank: answeredRank}] : known

@@ -27,7 +27,8 @@ export type TableRowLayout = {
   /** For a single-column import: the usual number of filled cells per row. Otherwise null. */
   listWidth: number | null
   /**
-   * True if a required value comes only from the title or from group headings, so that no group heading may be missed.
+   * True if a required value, such as the office, has no column and must be taken from the title or from heading rows
+   * between the records. Overlooking such a heading row would give records the wrong value.
    */
   needsLines: boolean
   /**
@@ -120,8 +121,8 @@ const sumInBook = /^(?:ยอด)?(?:รวม|คงเหลือ|ยก(?:�
 const nothingToList = /^[- ]*ไม่มี(?:การ|รายการ|ข้อมูล|[- ]*$)/
 
 /**
- * Classifies a ledger row, or returns null if undecided. A row with an amount is a total if only words like 'total' or
- * 'balance' label it, and otherwise an entry, however sparse.
+ * Classifies a ledger row, or returns null if undecided. A row with an amount is a total if its only text is a word
+ * such as 'total' or 'balance'. Any other row with an amount is a ledger entry, even if most of its cells are empty.
  */
 function classifyLedgerRow(
   {cells}: Row,
@@ -169,8 +170,8 @@ export function isWrappedRecordLine(
 }
 
 /**
- * Classifies a row of a single-column import. Any text can be a list item, so a note must also have fewer cells than
- * the other rows.
+ * Classifies a row when only one column is imported. Wording alone cannot distinguish a list item from a footnote, so a
+ * row counts as a note only if it also has fewer filled cells than usual.
  */
 function classifyListRow(row: Row, texts: readonly string[], layout: TableRowLayout, noted: string | null): LineKind {
   if (texts.length === 0) return 'blank'
@@ -189,8 +190,8 @@ function classifyListRow(row: Row, texts: readonly string[], layout: TableRowLay
 type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boolean}
 
 /**
- * Whether a row belongs to a signature block. If a name alone makes a record, the position title beneath a signer's
- * name would otherwise pass for one.
+ * Whether a row belongs to the signature block below a table. In a table that requires only a name, the signer's job
+ * title would otherwise be imported as a record.
  */
 function isSignatureRow({texts, words: [first = ''], isWhole}: Sparse, noted: string): boolean {
   const isUnderName = /^\( ?(?:นาย|นาง|\.)/.test(noted)

@@ -30,7 +30,10 @@ export type MatchedColumn = Heading & {
   byValues?: true
   /** The declared columns that this column might be, among which the user must choose. */
   doubts: Column[]
-  /** The declared column for which this sheet column competes with another. */
+  /**
+   * Set if this sheet column and another both appear to hold the same data. The value is the import column that they
+   * both match.
+   */
   rivalFor?: Column
 }
 
@@ -151,8 +154,9 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
 }
 
 /**
- * Returns the rank below which a heading competes with the closest match. The declared heading normally wins outright,
- * but not for money, where a wrong amount looks just like a right one.
+ * Returns the threshold for treating another heading as an equally plausible match for a column; a heading whose rank
+ * is below it is such a candidate. An exact match with the expected heading normally rules out the others. Money
+ * columns are the exception, because nobody would notice amounts taken from the wrong column.
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
   if (lowest === answeredRank || (lowest < alternativeHeadingRank && kind !== 'money')) return lowest
@@ -207,8 +211,9 @@ function fieldsPresent(matched: readonly MatchedColumn[], rows: readonly (readon
 }
 
 /**
- * Matches a declared column by values. A required column is assigned if exactly one sheet column fits. Otherwise the
- * user is asked, since the values might be someone else's telephone number or a level only applied for.
+ * Looks for an expected column by its cell values when no heading matches. A required column is assigned automatically
+ * if exactly one sheet column fits. In other cases the user is asked, because values can mislead: a column of telephone
+ * numbers might hold someone else's numbers.
  * @returns whether a column was assigned
  */
 function matchByValues(column: Column, isNeeded: boolean, free: readonly MatchedColumn[]): boolean {

@@ -148,8 +148,9 @@ function reportColumn(part: SelectedTable, each: MatchedColumn, {columns}: Table
       : tableMessage(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => truncateAndMaskIds(cleanCell(cell), 60)))].slice(0, 3),
-    // Do not save the answer for a column without a heading, which is known only by its position in this file, nor for
-    // a declared heading.
+    // Decide whether to remember the user's choice for later files. It is not remembered for a column without a
+    // heading, which can be identified only by its position in this file. Nor is it remembered for an ambiguous
+    // heading, or for the standard heading of the column in question.
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),

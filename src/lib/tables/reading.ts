@@ -67,7 +67,10 @@ export type TableReadReport = {
 export const openQuestions = ({questions}: Pick<TableReadReport, 'questions'>): ImportQuestion[] =>
   questions.filter(({answer}) => answer === null)
 
-/** The range of row positions reserved for each sheet, which exceeds the maximum number of rows. */
+/**
+ * The multiplier that combines a sheet index and a row number into one number: `sheet * sheetSpan + row`. It is larger
+ * than any possible row number.
+ */
 const sheetSpan = 2_000_000
 
 /**

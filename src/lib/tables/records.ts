@@ -193,8 +193,9 @@ export const findColumnValuesInLine = (column: Column, text: string): readonly s
   (column.between && text.length <= maxLineLength ? getColumnVocabulary(column)?.inLine?.(text) : null) ?? []
 
 /**
- * Updates the inherited values after some group headings. An unrecognised heading is treated as an unknown office, so
- * that the user is asked. Otherwise the people beneath it would silently join the office above.
+ * Updates the values that records inherit from the heading rows above them, such as an office name above its staff. An
+ * unrecognised heading is treated as an unknown office, so that the user is asked about it. Otherwise the people below
+ * it would silently be assigned to the previous office.
  */
 function applyGroupHeadings(
   before: InheritedValues,
@@ -209,7 +210,8 @@ function applyGroupHeadings(
   })
   const main = columns.find(({between, needed}) => between && needed)
   if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
-  // The field named first is the outer group. When it changes, the values of its subgroups end.
+  // Groups can be nested, and the field that appeared first is the outermost. When a new heading changes a field, the
+  // values inherited from its inner groups no longer apply.
   const previous = Object.entries(before)
   const ends = previous.findIndex(
     ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,

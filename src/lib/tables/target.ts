@@ -9,8 +9,8 @@ import type {ImportAnswers, ImportRemark} from './reading.ts'
 import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
 
 /**
- * The answers for API clients, which cannot be asked. A table that names another year, period or agency is then
- * imported with a warning.
+ * Preset answers for imports through the API, where no user can be asked. If a table names a different year, period or
+ * agency from the expected one, it is imported anyway with a warning.
  */
 export const unattendedImportAnswers: ImportAnswers = {target: 'readAnyway'}
 
@@ -42,7 +42,8 @@ function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Imp
     ranges.map((range) => isMonthOf(from, range.from) && isMonthOf(to, range.to)),
     // Offices also name a period after the month in which they report on it.
     ends.map((end) => isMonthOf(to, end) || isMonthOf(addDays(to, 1), end)),
-    // A monthly report has the cumulative results of a reporting round, but not the totals of a half-year.
+    // A table titled as a monthly report is acceptable for a numbered reporting round, because its results are
+    // cumulative. It is a mismatch when totals for a half-year are expected.
     isMonthly && round === undefined && halves.length + rounds.length + lengths.length === 0 ? [false] : [],
   ]
 }
@@ -114,7 +115,10 @@ function compareWithTarget(texts: readonly string[], target: ImportTarget): Verd
 const agencyHeading = /^(?:หน่วยงาน|ส่วนราชการ|หน่วยรับตรวจ|agency)$/
 const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|การประเมิน)?|ครั้งที่|งวด)$/
 
-/** Returns the text of each column that gives all rows the same agency, year or period, as a title would. */
+/**
+ * Finds the columns in which every row has the same agency, year or period, and returns their text. Such a column
+ * describes the whole table, so it is checked in the same way as a title.
+ */
 function constantColumns({headings, rows}: DetectedTable, {agency, period}: ImportTarget): string[] {
   return headings.flatMap(({at, label, meanings}) => {
     const key = wordKey(label)
@@ -127,8 +131,8 @@ function constantColumns({headings, rows}: DetectedTable, {agency, period}: Impo
 }
 
 /**
- * Returns the file name for checking like a title, or nothing if the name and the table together do not contradict the
- * target.
+ * Returns the file name if it suggests that the file is for the wrong year, period or agency. Returns nothing if the
+ * file name, read together with the table's own text, is consistent with the expected ones.
  */
 function nameAsTitle({titles, sheet, headings}: DetectedTable, target: ImportTarget, fileName: string): string[] {
   const name = fileName.replace(/\.[a-z]+$/i, '').replaceAll('_', ' ')
@@ -181,7 +185,10 @@ export function withTargetColumns(
   const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))
   const ofOthers = judged.flatMap(({heading, verdict}) => (typeof verdict === 'string' ? [] : heading))
   const savedMeanings = ({id, meanings}: Heading) => (answers[id] === ignoreAnswer ? [] : meanings)
-  /** Whether a heading differs from another only by a number. `ผล 1` and `ผล 2` may be periods without saying so. */
+  /**
+   * Whether a heading differs from another heading only by a number, like `ผล 1` and `ผล 2` (result 1 and 2). Such
+   * columns may belong to different periods, although the headings name none.
+   */
   const isInSeries = (heading: Heading) =>
     target.period !== undefined &&
     !isUnattended(asking) &&
@@ -195,7 +202,8 @@ export function withTargetColumns(
   const fitting = judged.map(({heading, verdict}) => {
     if (typeof verdict !== 'string') return null
     if (verdict === 'silent') return isInSeries(heading) ? forThisFile(heading, heading.plainMeanings) : heading
-    // Reuse answers across periods: the answer for `ผลจริง 6 เดือน` in April applies to `ผลจริง 9 เดือน` in July.
+    // Reuse the user's saved column choices across periods. A choice made in April for `ผลจริง 6 เดือน` (6-month
+    // result) also applies in July to `ผลจริง 9 เดือน` (9-month result).
     const siblings = ofOthers.filter((other) => keyWithoutPeriod(other) === keyWithoutPeriod(heading))
     return forThisFile(
       heading,

@@ -123,8 +123,8 @@ function roundingReader({unit, places, heading: column}: Column, asking: Questio
 }
 
 /**
- * Parses a national ID, detecting damage by spreadsheets. Treated as a number, an ID loses a leading zero, and in CSV
- * all but its first digits.
+ * Parses a national ID and detects damage caused by spreadsheet programs. An ID stored as a number loses any leading
+ * zero. When saved as CSV, it may also be rounded to scientific notation, such as 1.23457E+12.
  */
 function parseNationalIdCell(
   text: string,

@@ -47,8 +47,9 @@ export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day
 }
 
 /**
- * Returns the date itself or, if offices are closed on it, the next working day, as for a person's deadline (s.64 para.
- * 3). Returns null if a holiday table is missing.
+ * Returns the date itself if it is a working day, and otherwise the next working day. Under s.64 para. 3 of the
+ * Administrative Procedure Act, a deadline that a private person must meet moves in this way. Returns null if the year
+ * has no holiday table.
  */
 export const firstWorkingDay = (day: Day, calendar: Calendar): Day | null =>
   addWorkingDays(addDays(day, -1), 1, calendar)

@@ -25,7 +25,10 @@ export const stripThousandsSeparators = (text: string): string =>
 export const plainNumber = (text: string): string =>
   stripThousandsSeparators(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
 
-/** Returns the comparison key of an identifying number: its `plainNumber` form without spaces and leading zeros. */
+/**
+ * Returns a key for comparing identifying numbers, such as position numbers. It applies `normaliseIdentifierNumber` and
+ * removes spaces and leading zeros.
+ */
 export const numberKey = (text: string): string =>
   plainNumber(text)
     .replaceAll(' ', '')

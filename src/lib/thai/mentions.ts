@@ -75,8 +75,9 @@ function phonePatterns(phone: string): MentionPattern[] {
 }
 
 /**
- * Builds the patterns for a person's address. The village alone may be named, since the reported problem is there, but
- * not the fact that the person lives there.
+ * Builds the patterns that find a person's address in a text, for redaction. The village name alone is not matched,
+ * because a complaint must be able to say where the problem is. A statement that the person lives in that village is
+ * matched.
  */
 function addressPatterns(typed: string): MentionPattern[] {
   const address = arabicDigits(typed)
@@ -145,7 +146,10 @@ export function findBareFirstNames(text: string, name: string): Mention[] {
     .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))
 }
 
-/** Words with which a sentence continues after a name, and with which hardly any surname begins. */
+/**
+ * Words that often follow a first name in a sentence but almost never begin a surname. They show that the first name is
+ * used without a surname.
+ */
 const continuation = new RegExp(
   `^(?:${afterName}|ได้|ที่|ซึ่ง|และ|หรือ|โดย|เพื่อ|ตาม|ใน|ภายใน|เมื่อ|ให้|ว่า|ด้วย|แล้ว|จึง|จะ|ไม่|เป็น|ผู้|ทราบ|ทาง|ก่อน|หาก|กับ|เพราะ|เนื่องจาก|ต่อไป|ทั้งนี้|ทันที|เรื่อง|เกี่ยวกับ|เจ้าของ|ราษฎร|หมายเลข|เบอร์|บ้านเลขที่|โปรด)`,
 )

@@ -15,7 +15,10 @@ export function toDialledDigits(text: string): string {
   return readPhone(typed.replace(/^\+66/, '').replace(/\D/g, '')) || typed
 }
 
-/** Whether the same digits are dialled, with or without +66. Texts without digits must be equal. */
+/**
+ * Whether two texts are the same phone number, ignoring formatting and the +66 country code. Texts without digits match
+ * only if they are identical.
+ */
 export const samePhone = (a: string, b: string): boolean => a === b || toDialledDigits(a) === toDialledDigits(b)
 
 const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g

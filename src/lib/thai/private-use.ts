@@ -6,11 +6,15 @@
 const thaiGlyphs =
   '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
 
-/** The first code of a run, and the characters that this code and the following codes stand for. */
+/**
+ * A mapping for consecutive private-use character codes: the first code, and a string with the standard character for
+ * each code in turn.
+ */
 type Run = [first: number, characters: string]
 
-// All symbol fonts share U+F020 to U+F0FF, and pasted text does not name its font. Each code is therefore read in the
-// font in which an office most likely uses it. Two codes share a character only if both are the same tick, cross or box.
+// All symbol fonts, such as Wingdings, use the codes U+F020 to U+F0FF, and pasted text does not say which font it came
+// from. Each code is therefore mapped according to the font that offices most likely use it with. Different codes map
+// to different characters, unless they show the same tick, cross or box.
 const wingdings: Run[] = [
   [0xf028, '☎✆'],
   [0xf045, '☜☞'],
@@ -73,7 +77,11 @@ export const printableText = (text: string): string =>
 const glyphFrom = (first: number) => (mark: string) =>
   String.fromCharCode(0xf700 + thaiGlyphs.indexOf(mark, first - 0xf700))
 
-/** Spells Thai as old PDFs usually do: marks move left of a tall letter, and tone marks drop where no vowel is above. */
+/**
+ * Converts Thai text to the private-use characters that old PDFs contain, so that a search can match text pasted from
+ * them. Such PDFs use special characters for marks shifted left of a tall letter, and for tone marks lowered where
+ * there is no upper vowel.
+ */
 export const inOldThaiGlyphs = (text: string): string =>
   text
     .replace(/(?<=[ปฝฟ][\u0e31\u0e34-\u0e37])[\u0e48-\u0e4c]/g, glyphFrom(0xf713))

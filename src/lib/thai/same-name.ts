@@ -61,9 +61,9 @@ const isOtherSex = (...titles: string[]) =>
   titles.some((each) => /^(?:นาย|Mr)$/.test(each)) && titles.some((each) => /^นาง|หญิง$|^(?:Mrs|Miss|Ms)$/.test(each))
 
 /**
- * Creates a function that finds everyone whose current or former name matches a written name. An exact title
- * distinguishes current namesakes. Otherwise only the sex that the title implies counts, since titles change with
- * marriage and rank.
+ * Creates a function that finds all people whose current or former name matches a given name. If several people
+ * currently share the name, an exactly matching title (such as Mrs or Captain) decides between them. Otherwise the
+ * title is used only to infer the person's sex, because titles change with marriage and promotion.
  */
 export function nameMatcher<P extends NamedPerson>(people: readonly P[]): (written: string) => P[] {
   const borne = people.flatMap((person) =>

@@ -5,8 +5,9 @@ import {cleanText} from './clean-text.ts'
 type Element = {letters: string; count: number; isVariant: boolean; mark: string}
 
 /**
- * A sort key under construction: its three comparison levels, and the number of letters since the last mark and the
- * last variant.
+ * A sort key being built. It has three parts, compared in this order: base letters, diacritic marks, and letter
+ * variants. It also counts the letters since the last mark and since the last variant, to encode where the next one
+ * occurs.
  */
 type Key = {letters: string; marks: string; variants: string; sinceMark: number; sinceVariant: number; muted: boolean}
 
@@ -24,8 +25,8 @@ const digit = '$'
 const firstLetter = 0x25
 const otherScript = '~'
 /**
- * The lowest weight of a mark, `[`. Runs of unmarked letters are encoded as `#` to `Z`, with lower codes for longer
- * runs.
+ * The lowest character that encodes a diacritic mark in a sort key: `[`. The characters below it, `#` to `Z`, encode
+ * how many unmarked letters precede a mark.
  */
 const firstMark = 0x5b
 const maxRunLength = firstMark - 0x24

@@ -24,7 +24,8 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
 export function firstUncertainRow(typed: string): string | null {
   let isBelowRow = false
   for (const {rows, plain} of splitIntoSections(typed)) {
-    // A single row counts if it has a figure, because a subheading may have separated the row from its headings.
+    // A lone tab-separated line is reported only if it contains a number and follows earlier table rows. It may belong
+    // to that table, with a subheading in between.
     const isUncertain = rows.length > 1 || (isBelowRow && rows.some(hasFigureAfterTab))
     const row = isUncertain && plain.map(plainLine).find(Boolean)
     if (row) return row
@@ -129,7 +130,8 @@ function isRow(cells: readonly string[]): boolean {
 
 function hasFigureAfterTab(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
-  // Neither the number of an indented list item nor an item's only text counts as a figure.
+  // Do not mistake an indented list item for a table row with numbers. The item's own number ('1.') is not a table
+  // value, and neither is a number that is the item's whole text.
   if (rest.length > 0)
     return rest.some((text) => figure.test(text)) && (rest.length > 1 || findListMarker(`${first} `) !== first)
   return cells[0] === '' && figure.test(first ?? '')
@@ -180,14 +182,17 @@ function alignedRows(rows: readonly string[][]): string[][] {
     filled(cells).length === filled(first).length && Boolean(cells[0]) === Boolean(first[0])
   if (rows.length > 1 && isHead(first) && rows.every(fillsEveryHeading)) return rows.map(filled)
   if (isLedger(rows)) return [...rows]
-  // A figure on a line below a table would be cut off from its heading. A total often has merged cells.
+  // The rows that do not align would be printed as plain lines below the table, where their numbers would have no
+  // column heading. In that case no table is made. A total row (รวม) is exempt, because merged cells often give it
+  // fewer tabs.
   const needsHeadings = (cells: readonly string[]) => hasFigureAfterTab(cells) && !cells[0]?.startsWith('รวม')
   return isGrid && !rows.slice(even.length).some(needsHeadings) ? even : []
 }
 
 /**
- * Whether the writer counted tabs and only left out those at the end of a row: the headings are evenly spaced, every
- * value follows as many tabs as a heading does, and some row skips a column to reach a later one.
+ * Whether hand-typed rows use tabs consistently enough to form a table, although trailing tabs are missing. Three
+ * things must hold: the headings are separated by equal numbers of tabs, each value is at the same tab position as a
+ * heading, and at least one row leaves a column empty before a filled one.
  */
 function isLedger([head = [], ...body]: readonly string[][]): boolean {
   const columns = usedColumns([head]).filter((at) => at > 0)

@@ -5,8 +5,9 @@ import {unitDirectory} from '#modules/personnel'
 import type {Option} from '#web'
 
 /**
- * A unit that can be audited. `plainName` is a group's name without its office. `officeId` is the unit's own id or, for
- * a group, the id of the nearest ancestor that is not a group.
+ * A unit that can be audited: an office, or a work group (a subdivision of an office). A work group's `name` includes
+ * its office's name, and `plainName` does not. `officeId` is the id of the office itself, or of the office to which the
+ * work group belongs.
  */
 export type Agency = {
   id: string
@@ -33,7 +34,10 @@ const loadAgencyCache = cached(async (db): Promise<CachedAgencies> => {
   return {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
 })
 
-/** Lists all agencies in the order of the unit directory. A group's name includes its office. */
+/**
+ * Lists all auditable agencies in the order of the unit directory. The name of a work group (a subdivision of an
+ * office) includes its office's name.
+ */
 export const listAuditableAgencies = async (db: Reader): Promise<Agency[]> => (await loadAgencyCache(db)).list
 
 export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await loadAgencyCache(db)).byId

@@ -32,7 +32,10 @@ export const engagementAgencyColumns = agencyColumnsOn(
 
 type Joined = {unitName: string; unitKind: string; aboveName: string | null}
 
-/** Replaces the joined unit columns with `agencyName`. A group's name includes its office. */
+/**
+ * Replaces a query row's joined unit columns with a single `agencyName`. For a work group (a subdivision of an office),
+ * the office's name is appended.
+ */
 export const withAgency = <R extends Joined>({unitName, unitKind, aboveName, ...row}: R) => ({
   ...row,
   agencyName: isGroup({kind: unitKind}) && aboveName ? `${unitName} ${aboveName}` : unitName,

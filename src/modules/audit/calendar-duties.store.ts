@@ -42,8 +42,8 @@ const plan = defineCalendarDuty({
   facts: ({startsOn, row}) => ({
     fiscalYearStartsOn: startsOn,
     approvedOn: row?.approvedOn ?? null,
-    // A plan recorded from paper has no submission date, so its approval date serves as the latest possible submission
-    // date.
+    // A plan that was approved on paper and entered later has no submission date. It cannot have been submitted after
+    // it was approved, so the approval date is used instead.
     submittedBy: [row?.proposedOn, row?.approvedOn].filter(Boolean).sort()[0] ?? null,
   }),
   href: ({fiscalYear}) => `${auditPath}?year=${fiscalYear}`,

@@ -37,8 +37,8 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
     listUnopenedPlanItems(db, unitId, year),
   ])
   const carried = await listCarriedOverEngagements(db, ability, {year})
-  // As in the annual report, a carried-over engagement does not count as this year's work if it was reported in its
-  // original year after all.
+  // An engagement may be carried over into this year's plan and then still have its report submitted before the
+  // previous year ends. Such an engagement is not counted as this year's work, as in the annual report.
   const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
   const reportedBefore = carried.length - continued.length
   for (const {state} of continued) counts.push({state, count: 1})

@@ -22,8 +22,9 @@ async function listDepartedOfficials(db: Reader, officialIds: string[], unitId: 
 }
 
 /**
- * Returns the name to print above the post of the unit's head, or null unless exactly one head serves on the day.
- * A role is often ended only after its holder has retired or moved, so the personnel file is checked too.
+ * Returns the name of the audit unit's head on a date, for the signature block. Returns null if there is no head or
+ * more than one. An account often keeps the role for a while after its owner has retired or moved, so the personnel
+ * file is checked too.
  */
 export async function chiefAuditorName(db: Reader, unitId: string, day: Day): Promise<string | null> {
   const grants = await listGrantsHeldOn(db, 'chief-auditor', day)

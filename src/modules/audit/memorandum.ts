@@ -29,8 +29,9 @@ type MemorandumOptions = {
   matter: string
   subject: string
   /**
-   * Whether the submitter is printed as the signer. Leave this off for a document that can be recorded after its
-   * approval, because the person who enters it counts as the submitter.
+   * Whether the memorandum prints the user who submitted it as its signer. Leave this off for a document that may be
+   * typed in after it was approved: the typist then counts as the submitter, and would wrongly be printed as the
+   * signer.
    */
   namesProposer?: boolean
   back(id: string): string
@@ -80,8 +81,9 @@ export const defineAuditMemorandum = ({
 })
 
 /**
- * Returns a report's body in the office's own wording, for a record that stores a copy of the submitted document.
- * @param requestId use the wording with which this approval request was submitted
+ * Returns a report's body with the office's edits to the standard text applied. Used by records that store their own
+ * copy of the submitted report.
+ * @param requestId applies the edits as they were when this approval request was submitted
  */
 export const applyOfficeWording = async (
   db: Reader,

@@ -2,8 +2,8 @@ import type {Reader} from '#core'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 
 /**
- * Returns the path of the form that corrects or withdraws an act, such as an approval. Returns null if the act was not
- * recorded from paper.
+ * Returns the path of the form that corrects or withdraws an action, such as an approval, that was signed on paper and
+ * entered later. Returns null if the record has no such entry for the action named by `act`.
  */
 export async function findPaperEntryFormPath(
   db: Reader,

@@ -41,7 +41,10 @@ const findings = createIndexedSource({
   }),
 })
 
-/** Returns the audit bodies whose Thai or English name contains one of the words, each with the words that remain. */
+/**
+ * Finds the external audit bodies whose Thai or English name contains one of the search words. Each body is returned
+ * with the search words that did not match its name.
+ */
 function bodiesNamedBy(words: readonly string[]) {
   return externalFindingSources.flatMap((source) => {
     const name = searchText(...(['th', 'en'] as const).map((lang) => translator(lang)(`followUp.source.${source}`)))
@@ -146,8 +149,8 @@ const papers = createIndexedSource({
 })
 
 /**
- * Indexes the letter numbers of tort steps for everyone who may read the case. The names of people who may be liable
- * are never indexed.
+ * Makes the numbers of the letters in a tort liability case searchable by everyone who may read the case. The names of
+ * people who may be liable are never indexed.
  */
 const tortLetters = createIndexedSource({
   kind: 'letters',
@@ -245,7 +248,8 @@ const repliesToOthers = createIndexedSource({
 })
 
 /**
- * Indexes the letter numbers of agencies' responses and progress reports. Only those recorded from paper have a number.
+ * Makes agencies' responses and progress reports searchable by letter number. Only those that arrived as paper letters
+ * and were typed in have a number.
  */
 const agencyLetters = createIndexedSource({
   kind: 'letters',

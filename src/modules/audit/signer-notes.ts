@@ -4,7 +4,10 @@ import type {DocumentNote} from '#services/documents'
 import type {Lang} from '#thai'
 import type {Ctx} from '#web'
 
-/** Makes notes that are shown in the reader's language and printed in Thai. */
+/**
+ * Converts warnings into notes for the person who signs a document. Each note has one text in the user's language for
+ * the screen, and one in Thai for printing.
+ */
 export async function notesForSigner(
   {state: {lang}}: Ctx,
   warningsIn: (t: Translate, lang: Lang) => string[] | Promise<string[]>,

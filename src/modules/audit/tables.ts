@@ -83,8 +83,9 @@ export type AuditCharterReviewTable = AuditRecordedColumns &
   }
 
 /**
- * The planning basis from a fiscal year on: factors with their weights (hundredths that add up to 100), the scale (3 or
- * 5), the limit for high risk (hundredths), and the budget sources the unit may audit. Rows are only added.
+ * An audit unit's criteria for assessing risk, valid from a fiscal year onwards. They consist of the risk factors with
+ * their weights in percent, the top of the scoring scale (3 or 5), the score from which a risk is high (in hundredths),
+ * and the budget sources that the unit may audit. A change adds a new row.
  */
 export type PlanningBasisTable = AuditRecordedColumns & {
   id: string
@@ -166,7 +167,10 @@ export type RiskAssessmentTable = {
   version: number
 }
 
-/** A workbook of the universe, checked before it is applied. `content` holds its rows as JSON. */
+/**
+ * An uploaded spreadsheet of auditable areas, stored so that the user can preview it before importing. `content` holds
+ * the parsed rows as JSON.
+ */
 export type UniverseImportTable = AuditRecordedColumns & {
   id: string
   unitId: string

@@ -1,5 +1,5 @@
-// Fields and validation for acts that are due every year, such as a training or the charter review: the act's date and
-// the fiscal year towards which it counts.
+// Form fields and validation for recording that a yearly duty, such as training or the charter review, was performed.
+// The user enters the date, and the fiscal year whose requirement it fulfils.
 import type {Deps, Tx} from '#core'
 import {invalid} from '#lib'
 import {oldestOverdueYear, type YearlyDutyRef} from '#modules/compliance'
@@ -21,12 +21,15 @@ export const trainingYearField = field.integer(2500, 2700, {
 
 export const correctedYearField = field.integer(2500, 2700, {label: 'audit.yearlyAct.year', optional: true})
 
-/** A yearly act as entered in a form. `dateField` names the form field that holds `day`. */
+/**
+ * The date and fiscal year that a user entered for a yearly duty, such as training. `dateField` names the form field
+ * that holds `day`.
+ */
 type StatedAct = {dateField: string; day: Day; fiscalYear: number | null}
 
 /**
- * Validates the date and fiscal year of a yearly act.
- * @throws Refusal invalid if the date is in the future, or before the year towards which the act counts
+ * Validates the date on which a yearly duty was performed, and the fiscal year whose requirement it fulfils.
+ * @throws Refusal invalid if the date is in the future, or before that fiscal year
  */
 export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: StatedAct): void {
   const problems = [
@@ -36,7 +39,11 @@ export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: Sta
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** Validates a new act and returns its year: the stated year, the oldest overdue year, or else the year of its date. */
+/**
+ * Validates a new record of a yearly duty, such as the charter review, and returns the fiscal year whose requirement it
+ * fulfils. This is the year that the user entered, or else the oldest year for which the duty is overdue, or else the
+ * year in which it was performed.
+ */
 export async function resolveCountedYear(tx: Tx, deps: Deps, owed: YearlyDutyRef, act: StatedAct): Promise<number> {
   validateYearlyAct(tx, act)
   return act.fiscalYear ?? (await oldestOverdueYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
@@ -46,8 +53,8 @@ export async function resolveCountedYear(tx: Tx, deps: Deps, owed: YearlyDutyRef
 export const withCountedYear = (path: string, year: number): string => withQuery(path, {year: String(year)})
 
 /**
- * Returns the fiscal year that a new form preselects: the year in the query string (at most the current year), or else
- * the oldest overdue year of `owed`.
+ * Returns the fiscal year to preselect in a form that records a yearly duty. This is the year in the query string (at
+ * most the current year), or else the oldest year for which the duty `owed` is overdue.
  */
 export async function suggestCountedYear(deps: Deps, owed: YearlyDutyRef | null, {year = ''}: Record<string, string>) {
   const today = deps.clock.today()

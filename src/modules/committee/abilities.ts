@@ -13,10 +13,16 @@ declare module '#core' {
     AgendaItem: 'read' | 'hear' | 'edit'
     Committee: 'read' | 'edit' | 'propose'
     Meeting: 'read' | 'edit' | 'answer'
-    /** `follow` is needed, beside `read`, for a resolution's tasks and their answers. */
+    /**
+     * A user needs both `read` and `follow` to see the tasks that a resolution assigns and the responses to those
+     * tasks.
+     */
     Resolution: 'read' | 'edit' | 'follow'
     Minutes: 'read' | 'edit' | 'comment'
-    /** `follow` is needed, beside `read`, for the answers to a project's letters. */
+    /**
+     * A user needs both `read` and `follow` to see the replies to the committee's letters about a project that it
+     * oversees.
+     */
     OversightProject: 'read' | 'edit' | 'follow'
     OversightVisit: 'read' | 'edit'
     AgendaOffer: 'place'
@@ -59,7 +65,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow(['read', 'propose'], 'Committee', {id: {$in: committees}})
     allow('read', 'MemberProposal', {...own, accountId: actor.accountId})
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
-    // Recusals are not stored for a meeting recorded from paper, so no member may read its secret items.
+    // For a meeting that was typed in afterwards from paper, Mukda does not know which members had a conflict of
+    // interest. The meeting's secret agenda items are therefore hidden from all members.
     const notSecret = {$nin: tied(secretPaperItemsKey)}
     allow('read', 'AgendaItem', {...own, id: notSecret, toldOn: {$ne: null}})
     allow('read', 'Resolution', {...own, itemId: notSecret})
@@ -80,8 +87,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
-  // A recusal from a follow-up item also hides the task answers that it reports. The earlier resolution itself stays
-  // readable.
+  // A follow-up agenda item reports the responses to the tasks of an earlier resolution. A member who is recused from
+  // that item may not see those responses on the resolution either, but may still read the resolution itself.
   forbid('follow', 'Resolution', {itemId: {$in: tied(barredOriginsKey)}})
   forbid('follow', 'OversightProject', {id: {$in: tied(barredProjectsKey)}})
 }

@@ -28,7 +28,8 @@ const meetingDutyBase = {
     return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: meetings.length}
   },
   href: () => committeesPath,
-  // After the period, only a meeting that was held and never entered can change the result.
+  // Once the period in which the committee had to meet is over, planning a new meeting cannot fix the breach. The user
+  // is sent instead to the form for entering a meeting that was held but never recorded.
   form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: ResolvingFormContext) =>
     endsOn < deps.clock.today() ? pastMeetingPath : `${meetingsPath}/new`,
 } as const

@@ -5,7 +5,10 @@ import {listOpenResolutionTasks} from './register/register.store.ts'
 import {resolutionTasksPath} from './register/register.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 
-/** The same limit as on the page of resolution tasks. */
+/**
+ * The maximum number of resolution tasks shown in the calendar. The page that lists resolution tasks has the same
+ * limit.
+ */
 const maxTasks = 200
 
 /**

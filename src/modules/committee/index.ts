@@ -173,7 +173,8 @@ export const committee: Module = {
       label: 'assignment.many',
       href: assignmentsPath,
       group: 'committees',
-      // Sorted before the meetings entry, so that this entry is the one highlighted for a user who has both.
+      // This navigation entry is sorted before the entry for meetings, so that it is the highlighted one when a user's
+      // menu contains both.
       order: 0,
       hidden: 'when-empty',
       shows: (ability, actor) =>

@@ -36,8 +36,8 @@ const seatsWhere =
       .map((row) => toResponsibility(row, t))
 
 /**
- * Undoes the handover of a seat. A successor who has already served keeps that period, and the original member is then
- * appointed as their successor.
+ * Undoes the handover of a committee seat to a successor. If the successor has already served for some time, that
+ * period stays on record, and the original member is appointed again to follow the successor.
  */
 async function returnSeat(tx: Tx, {id, from, to, reason}: ResponsibilityTransfer, deps: Deps): Promise<unknown> {
   const {committeeId, endedOn} = await committeeMembers.locked(tx, id, null)

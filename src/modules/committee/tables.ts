@@ -138,8 +138,9 @@ export type AgendaItemTable = CommitteeRecordedColumns & {
   openedAt: string | null
   closedAt: string | null
   /**
-   * The item's place in the order in which the meeting took the items, as the secretary stated it. `openedAt` and
-   * `closedAt` then say only that the item was taken up. Null if the order follows from `openedAt`.
+   * The item's position in the order of discussion, if the secretary entered that order by hand. In that case
+   * `openedAt` and `closedAt` are not real times, and show only that the item was discussed. Null if the order is given
+   * by `openedAt`.
    */
   orderTaken?: number | null
   /**
@@ -228,8 +229,9 @@ export type ResolutionTable = CommitteeRecordedColumns & {
   /** The number of members present who had a ground for recusal, but were neither recused nor allowed to stay. */
   conflicted: number
   /**
-   * The number of challenged members who were allowed to stay. The next two columns hold the narrowest ballot that
-   * allowed it.
+   * `challengedPresent` is the number of members whose impartiality was challenged but whom a secret ballot allowed to
+   * stay. For the closest such ballot, `keepVotesFor` is the number of votes in favour and `unchallenged` the number of
+   * members entitled to vote.
    */
   challengedPresent: number
   keepVotesFor: number | null
@@ -281,7 +283,10 @@ export type MinutesTable = CommitteeRecordedColumns & {
   guests: string | null
   takenBy: string | null
   checkedBy: string | null
-  /** When the minutes got their last missing part. Null in minutes of earlier releases. */
+  /**
+   * The date on which the minutes were completed, with all required sections. Null for minutes written in earlier
+   * releases of Mukda.
+   */
   completedOn: string | null
   sentOn: string | null
   corrections: string | null

@@ -28,9 +28,9 @@ const itemsNamingOfficialQuery = cachedQuery((db: Reader, {officialId}: {officia
 )
 
 /**
- * Lists the IDs of the items from which the user is still recused, in any seat they have held. A carried-over item
- * includes its earlier versions. A secretary is also barred from every item that names them, even one from before they
- * became secretary.
+ * Lists the IDs of the agenda items from which the user is recused, including recusals from earlier terms on the
+ * committee. For an item that was carried over, the same item on earlier agendas is included. A secretary is also
+ * excluded from every item that concerns them personally, even from before they became secretary.
  */
 export async function listItemsBarredToActor(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
   const {accountId, officialId} = actor
@@ -181,8 +181,8 @@ export async function listItemsManagedByChair(
 }
 
 /**
- * Lists the secret items that were copied from these committees' paper minutes, and secret follow-up items whose
- * original was removed.
+ * Lists the secret agenda items of these committees whose recusals are unknown. These are items copied from paper
+ * minutes, and follow-up items whose original agenda item has been removed.
  */
 export const listSecretPaperItems = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
   db

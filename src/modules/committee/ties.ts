@@ -32,8 +32,9 @@ export const entrustedMeetingsKey = 'committee.entrusted-meetings'
 export const secretPaperItemsKey = 'committee.secret-copies'
 
 /**
- * Loads the lists of barred and entrusted records for a member or secretary. Barred items stay hidden whatever other
- * roles the user has.
+ * Loads the ID lists that a member's or secretary's permissions depend on: the records hidden from the user by a
+ * recusal, and those that the user manages as chair in place of a recused secretary. Hidden items stay hidden whatever
+ * other roles the user has.
  */
 export const loadCommitteeActorLinks: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}

@@ -8,7 +8,10 @@ declare module '#core' {
   }
 }
 
-/** The roles that are responsible for some type of checked record, as the `keeper` of its rule subject. */
+/**
+ * The roles that can be responsible for the compliance of a type of record, such as the head of HR for personnel
+ * records. A `RuleSubject` names its responsible role in `keeper`.
+ */
 export const ruleKeeperRoles = [
   'hr-head',
   'chief-auditor',
@@ -23,9 +26,9 @@ const overseers = ['governor', 'deputy-governor', 'head-of-office', 'auditor'] a
 export const exportResultsJob = 'compliance.export-results'
 
 /**
- * The permissions of the compliance module. A user who may read a record may read its results (see
- * `visible-results.store.ts`). Office-defined values are set by the role responsible for the subject in the whole
- * province. Everyone may read those values, just as everyone may read the law.
+ * The permissions of the compliance module. A user who may read a record may read its compliance results (see
+ * `visible-results.store.ts`). Some rule parameters are left to the office to choose. They are set by the role that is
+ * responsible for that type of record in the whole province. Everyone may read them, just as everyone may read the law.
  */
 export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}) => {
   if (actor.kind !== 'account') return

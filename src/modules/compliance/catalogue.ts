@@ -61,8 +61,9 @@ export function ruleCatalogueOnDate(deps: LawDeps, day: Day): OfficeCatalogue {
 }
 
 /**
- * Returns `deps` with the rules needed to read a change's impact: the rules after the change, or the current rules if
- * the change removes its rule.
+ * Returns `deps` with the rule catalogue needed to display which results a rule change affects. This is the catalogue
+ * as it would be after the change. If the change removes its rule, the current catalogue is used, so that the rule can
+ * still be looked up.
  */
 export function depsForChangeImpact(deps: Deps, change: AppliedRuleChange): Deps {
   const trial = withTrialRuleChange(deps, change)

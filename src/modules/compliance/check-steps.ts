@@ -27,10 +27,13 @@ export type CheckOptions = {
 }
 
 /**
- * The summary of a compliance check. `subjects` and `evaluations` count all records and results after the check, and
- * `outcomes` add up to `evaluations`. `judged` counts the recalculated results, and `changed` those added, removed or
- * altered. `standing` is true for the current results, and false for a separate as-of check. `missed` counts the
- * `breached` results that only depart from good practice.
+ * The summary of a compliance check.
+ * `subjects` is the number of records and `evaluations` the number of results after the check. `outcomes` breaks those
+ * results down by outcome.
+ * `judged` is the number of results that were recalculated, and `changed` the number that were added, removed or
+ * altered.
+ * `standing` is true if the check updated the current results, and false if it checked another date.
+ * `missed` is the number of `breached` results that only depart from good practice and break no law.
  */
 export type CheckReport = {
   asOf: Day
@@ -60,13 +63,13 @@ export type CheckContext = EvaluationRules & {
   done: {records: number; judged: number; changed: number}
 }
 
-/** The subject, rules and range of records that one step of a check covers. */
+/** The record type, rules and range of records covered by one batch of a compliance check. */
 export type ResultScope = {subject: string; rules: readonly string[]; stretch: RecordRange}
 
-/** Stores the results of one step, and returns how many of them changed. */
+/** Stores the results of one batch of a compliance check, and returns how many of them changed. */
 export type SaveResults = (tx: Tx, of: ResultScope, found: EvaluatedResult[]) => Promise<number>
 
-/** The counts from one step of a check. */
+/** The counts that one batch adds to the totals of a compliance check. */
 type StepCounts = {changed: number; records: number; judged: number}
 
 /** How many results are written in one transaction: few enough that nobody waits long for it. */
@@ -74,13 +77,15 @@ export const resultsPerTransaction = 500
 
 export const isCheckAborted = ({options}: CheckContext): boolean => options.signal?.aborted ?? false
 
-/** The rules of a subject that this check is about. */
+/**
+ * Lists the rules to evaluate for a record type: all its rules, or only the one rule that the check was asked to run.
+ */
 export const requestedRules = ({catalogue, options}: CheckContext, ruleSubject: RuleSubject): Rule[] =>
   listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
 /**
- * Returns the check context in which a subject's work is counted. A secret subject gets separate counters, so that it
- * appears in neither the report nor the progress.
+ * Returns the context to use for checking one record type. For a secret type, this is a copy with its own counters, so
+ * that neither the check's report nor its progress reveals how many secret records exist.
  */
 export const isolateSecretCounts = (check: CheckContext, {secret}: RuleSubject): CheckContext =>
   secret ? {...check, done: {...check.done}, options: {}} : check

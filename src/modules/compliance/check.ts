@@ -84,7 +84,8 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
   const began = performance.now()
   const check = await beginCheck(deps, options)
   const report = check.on === null ? await updateCurrentResults(check) : await checkAsOfDate(check, check.on)
-  // The alerts are raised as the system, because the user who requested the check did not remove the breaches.
+  // Alerts about breaches that have disappeared are raised in the name of the system. The user who started the check
+  // did not cause them to disappear.
   if ((await listRemovalsAwaitingAlert(deps.db)).length > 0)
     await transact(deps, await systemCaller(deps), (tx) => alertRemovedBreaches(tx, check))
   return {...report, ms: Math.round(performance.now() - began)}
@@ -115,7 +116,8 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
   const before = await loadCheckState(deps.db)
   const today = deps.clock.today()
   const asOf = options.asOf ?? today
-  // The current results can be as of a date other than today, as in the demo.
+  // `on` is null if this check updates the current results. That is the case for today, and also for the date of the
+  // stored current results, which can differ from today (for example in the demo data).
   const on = asOf === today || asOf === before.asOf ? null : asOf
   const catalogue = on ? ruleCatalogueOnDate(deps, on) : currentRuleCatalogue(deps)
   const numbers = await loadOfficeParameters(deps.db)

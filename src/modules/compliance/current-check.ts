@@ -78,7 +78,8 @@ export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSub
   const pending = await listRecheckMarks(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
   const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
-  // A calendar duty is checked in full on each new day, because a new period may have begun.
+  // All periods of a recurring duty are checked again on each new day, because a new period may have begun without any
+  // record changing.
   const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
   const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
   const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
@@ -111,7 +112,8 @@ async function checkAllOrResume(
   const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
   const save: SaveResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
-    // A secret subject gets no cursor, because the check of secret records has no final step that would delete it.
+    // No resume position is saved for a secret record type. The separate job that checks secret records does not run
+    // the final clean-up that deletes these positions.
     if (lastId && !ruleSubject.secret) await saveCheckCursor(tx.db, subject, fingerprint, lastId)
     return saveCurrentResults(check)(tx, of, found)
   }

@@ -6,7 +6,9 @@ import {recordRangeConditions} from './result.store.ts'
 import type {EvaluatedResult, ResultDifference} from './result.ts'
 import type {RuleResultOfDayTable} from './tables.ts'
 
-/** The results of these records and rules from an earlier check of that day. */
+/**
+ * Lists the results that were stored for these records and rules the last time that compliance was checked as of `day`.
+ */
 export const listStoredDayResults = (db: Reader, day: Day, {subject, rules, stretch}: ResultScope) =>
   db
     .selectFrom('ruleResultOfDay')

@@ -10,8 +10,8 @@ import {listRuleSubjects} from './rule-subject.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /**
- * The SQL fragments that tell whether a record, aliased as `judged`, is final and no longer a draft. Without `isAct`,
- * the record is final as soon as `actedOn` has a value.
+ * SQL fragments that tell whether a checked record (table alias `judged`) is final or still a draft. `isAct` is the
+ * condition for being final. If it is omitted, a record is final once the date `actedOn` is set.
  */
 type Draftable = {from: string; actedOn: string; isAct?: string}
 
@@ -75,13 +75,16 @@ export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDe
   return compileSqlCondition(db, sql<SqlBool>`(${sql.join([sql`1 = 0`, ...parts], sql` or `)})`)
 }
 
-/** The SQL condition for removed breaches that were only warnings on drafts, which earlier releases stored. */
+/**
+ * Builds the SQL condition for entries in the log of removed breaches that were really only warnings about drafts.
+ * Earlier Mukda releases logged those too.
+ */
 export const draftRemovalCondition = (db: Reader, deps: LawDeps): SqlCondition =>
   draftWarningCondition(db, deps, {on: sql`rule_result.removed_on`})
 
 /**
- * Whether a stored breach is only a warning on a draft. The record may just have been approved, so the breach's stored
- * grounds are examined too.
+ * Whether a stored breach is only a warning about a draft record. The record's current status is not enough, because it
+ * may have been approved since the breach was found. The reasons stored with the breach are therefore examined too.
  */
 export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultTable): Promise<boolean> {
   const {id, subject, dueOn, countsOn, grounds, asOf} = breach
@@ -89,7 +92,8 @@ export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultT
     return false
   if (parseGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null))
     return true
-  // This uses `deps.db`, because a transaction would mistake the compilation of a raw condition for a write.
+  // The condition is built with `deps.db` instead of the transaction, because a transaction treats compiling raw SQL as
+  // a database write.
   const isWarning = draftWarningCondition(deps.db, deps, {includesDeleted: countsOn === null})
   return (await db.selectFrom('ruleResult').select('id').where('id', '=', id).where(isWarning).execute()).length > 0
 }

@@ -25,7 +25,10 @@ type Comparison = [
 ]
 type Stored = {reasons?: Comparison[]; parameters?: RuleParameters; missing?: MissingRuleData}
 
-/** The placeholder that is stored instead of the check date, so that a new day alone does not change a result. */
+/**
+ * Stands for the check date in a result's stored reasons. If the real date were stored, every result would appear to
+ * have changed each day.
+ */
 const checkDatePlaceholder = 'asOf'
 
 /**

@@ -13,9 +13,9 @@ export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficePa
 const resultFormat = 3
 
 /**
- * Returns, for each rule, a fingerprint of everything besides the facts that its results depend on: its periods, the
- * holidays, whatever distinguishes a missed practice from a breach, and the settings in `office` that decide what is
- * checked.
+ * Returns a hash for each rule that changes whenever its results must be recalculated even though no record changed.
+ * The hash covers the rule's versions and parameters, the holidays, whether the rule is law or only good practice, and
+ * the settings in `office` that decide what is checked.
  */
 export function fingerprintRules(
   rules: readonly Rule[],

@@ -36,7 +36,10 @@ const ruleChangingSubjects = ['Holiday', 'OfficeParameter', 'RuleChange']
 const changesLaw = ({subject, subjectId}: RecordedEvent): boolean =>
   ruleChangingSubjects.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))
 
-/** Plans one check for everything that a transaction changed, within that transaction. */
+/**
+ * Creates the event listener that marks changed records for a compliance recheck. It schedules a single check job for
+ * all changes of a transaction, inside that transaction.
+ */
 export function recheckListener(modules: readonly Module[]): Listener {
   const subjects = listRuleSubjects(modules)
   const secret = secretRuleSubjectNames(modules)

@@ -99,8 +99,8 @@ async function createDueDateCalculator(
     const days = findPeriodsInForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
       resolveStepDate(version.dueOn, version, getCompiledConditions(version), around),
     )
-    // Several periods may apply if the date that selects one is not recorded. The due date is then known only if they
-    // agree.
+    // A date on the record decides which version of the rule applies. If that date is missing, several versions are
+    // possible, and a due date is returned only if they all give the same one.
     return new Set(days).size === 1 ? (days[0] ?? null) : null
   }
 }

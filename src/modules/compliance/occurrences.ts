@@ -7,8 +7,9 @@ export type RecordToEvaluate = RuleRecord & {occurrence?: Occurrence}
 export const maxLabelLength = 255
 
 /**
- * Returns one copy of a record for each of its occurrences under a rule. A record with no occurrence is evaluated once,
- * with no date to count from.
+ * Returns one copy of a record for each time that a rule's duty falls on it, such as each year of an auditor's
+ * training. If the list of these occurrences is empty, the record is evaluated once, without a start date for the
+ * deadline.
  */
 export function splitByOccurrence(rule: Rule, record: RecordToEvaluate): RecordToEvaluate[] {
   const occurrences = record.occurrences?.[rule.id]

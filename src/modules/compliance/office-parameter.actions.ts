@@ -31,7 +31,10 @@ export const parameterFields = {
 
 type ParameterChange = Input<typeof parameterFields>
 
-/** Whether a parameter is a yes/no switch (1 or 0) that says whether something counts. */
+/**
+ * Whether a rule parameter is a yes/no switch (1 or 0) instead of a quantity. The name of such a parameter ends in
+ * `Counts`.
+ */
 export const isSwitchParameter = (name: string): boolean => name.endsWith('Counts')
 
 export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))

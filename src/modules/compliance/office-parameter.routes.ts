@@ -116,7 +116,8 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     why: own?.why ?? null,
     citation: buildCitationView(rule, reading),
     unconfirmed: unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name),
-    // This URL still accepts a posted value, and a rejected value is shown again in the form.
+    // Whether the user has just submitted a value to this URL. If that value was rejected, the page shows it again in
+    // the form.
     wasSent: shown.state.values !== null,
     can: {set: maySet},
     form: maySet ? shown.form : null,

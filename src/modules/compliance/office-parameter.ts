@@ -17,7 +17,10 @@ export function findRuleSetting(rule: Rule, name: string, day: Day = endOfTime):
   return version?.settings.includes(name) && typeof shipped === 'number' ? {rule, name, shipped} : null
 }
 
-/** Whether an approved change has fixed the setting's number for a day. */
+/**
+ * Whether an approved rule change prescribes this parameter's value on `day`, so that the office can no longer adjust
+ * it as a setting.
+ */
 export function isSettingFixedOn({rule, name}: RuleSetting, day: Day): boolean {
   const fixedFrom = rule.versions.findLast(({from}) => from <= day)?.fixedFrom?.[name]
   return fixedFrom !== undefined && fixedFrom <= day

@@ -21,8 +21,8 @@ export async function recordsOnPage(deps: Deps, ability: Ability, of: {subject: 
       subjects,
       visible: visibleResults(db, deps, ability, subjects),
     }))
-  // Rule subjects of the same record type find their records in the same way, so the first one's `within` serves for
-  // all.
+  // `within` finds the records that are part of the page's record. It is the same for all rule subjects of one record
+  // type, so only that of the first subject is called.
   const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []

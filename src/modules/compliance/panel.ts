@@ -10,8 +10,8 @@ import {buildResultItem, buildResultViewContext, type ResultViewContext} from '.
 import {listRuleSubjects} from './rule-subject.ts'
 
 /**
- * The maximum number of met results of related records that are listed individually. Above it, only their count is
- * shown.
+ * A record's compliance panel also shows results of related records, such as the people in a personnel order. This is
+ * the maximum number of their compliant results that are listed one by one. Above it, only the count is shown.
  */
 const maxListedMetResults = 6
 
@@ -51,7 +51,8 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
   const listed = inOrder.length > maxListedMetResults ? concerned.filter((row) => !inOrder.includes(row)) : concerned
   const more = rows.length === maxResultsOnRecordPage
   const model = {
-    // The anchor includes the record type, because a case's page has a second panel for its consumer dispute.
+    // The HTML anchor includes the record type to keep it unique. One page can have two compliance panels, such as
+    // those of a complaint and of its consumer dispute.
     anchor: `law-${of.subject}`,
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,
@@ -73,7 +74,7 @@ export function buildResultPanelItem(reading: ResultViewContext, row: ResultRow,
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,
-    // The label tells apart the results that one record has under one rule.
+    // A record can have several results under one rule, for example one per year. This label tells them apart.
     occurrenceLabel: own.includes(row.subject) && row.occurrence !== '' ? row.label : null,
     isMet: row.outcome === 'met',
     said: item.sentence ?? item.heading,

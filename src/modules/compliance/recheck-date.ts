@@ -27,7 +27,10 @@ type DateDependencies = {days: readonly Operand[]; always: boolean}
 const asOfName = 'asOf'
 const dateDependencyCache = new WeakMap<RuleVersion, DateDependencies>()
 
-/** A record's facts on a date. `given` holds the facts as recorded, and `facts` holds them as of that date. */
+/**
+ * The data that the rules check for one record on a date. `given` is the data as recorded, which may include later
+ * events. `facts` is that data as it stood on the date.
+ */
 export type FactsSnapshot = SubjectSituation & {given: Facts}
 
 /** Returns a record's facts as of a date, or null if the facts are invalid. */

@@ -1,5 +1,5 @@
-// Handles duties from before the office's records begin. An act missing from that period may have been done on paper,
-// so its result is undecided and not a breach.
+// Handles duties that fell due before the office began keeping its records in Mukda. Such a duty may have been
+// performed on paper, so a missing entry gives the result 'undecided' instead of a breach.
 import type {Module, Reader} from '#core'
 import {type EvaluationReason, listReferencedFacts, type Rule, type RuleVersion} from '#core/rules'
 import {evaluateByClosures, type RulePeriod, type SubjectEvaluation, type SubjectSituation} from '#core/rules/engine'
@@ -41,8 +41,9 @@ export async function loadRecordsBeginDates(
 }
 
 /**
- * Returns the undecided result that replaces a breach from before the records begin, or null if the breach stands.
- * `endsOn` is the date from which the records themselves will show a breach.
+ * Turns a breach into an undecided result if the duty may have been performed before the office began keeping records
+ * in Mukda. Returns null if it is a real breach. `endsOn` is the date from which the duty will be overdue even if it
+ * was performed just before the records began.
  */
 export function downgradeBreachBeforeRecords(
   rule: Rule,
@@ -86,7 +87,8 @@ function assumeDoneBeforeRecords(
 }
 
 /**
- * Whether a comparison is between two recorded dates. If it fails, it proves lateness however long ago the dates are.
+ * Whether a rule's comparison is between two dates that were both recorded, such as a deadline and a completion date.
+ * If it fails, the duty was provably late, even if that was before the office began keeping records in Mukda.
  */
 export const comparesRecordedDates = (rule: Rule, {fact, operator, expected, actual}: EvaluationReason): boolean =>
   fact !== 'asOf' &&
@@ -94,8 +96,9 @@ export const comparesRecordedDates = (rule: Rule, {fact, operator, expected, act
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))
 
 /**
- * Whether a required step has no date, and all dated steps are from before the records begin. This is used for rules
- * that have no date of their own.
+ * Whether the date of a required action is missing, while all the dates that are recorded lie before the office began
+ * keeping records in Mukda. For a rule without a date of its own, this indicates that the action may have been taken on
+ * paper.
  */
 function lacksEarlierStep({subject}: Rule, reasons: readonly EvaluationReason[], beginsOn: Day): boolean {
   const steps = reasons.filter(({fact}) => subject.facts[fact]?.type === 'date')

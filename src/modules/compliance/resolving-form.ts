@@ -1,4 +1,4 @@
-// Finds the form that resolves a result, or says who can resolve it.
+// Finds the form in which the user can fix an unmet compliance rule, or says who else can fix it.
 import {type Caller, can, type Deps} from '#core'
 import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
@@ -34,7 +34,8 @@ export async function findResultRemedy(
   const isFinished = isPast && !resultNeedsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
   let found = evaluation && (await subject.mend(subjectId, firstFailingFact(rule, evaluation) ?? '', context))
-  // A module knows only the shipped rules, so it cannot say that nothing resolves an office's own rule.
+  // Modules know the forms for built-in rules only. If no form is found for a rule that the office added, the user is
+  // sent to the record's page instead of being told that nothing can be done.
   const hasNoForm = !found || (typeof found === 'object' && 'waitsFor' in found)
   if (evaluation && hasNoForm && !shippedCatalogue(deps).rules.has(ruleId)) found = resultRecordHref(reading, row)
   if (evaluation && !found) return {mend: null, ask: t('compliance.result.noForm')}

@@ -10,9 +10,10 @@ import {isSecretResult} from './follow-up/record.store.ts'
 import {resultHeading} from './result-view.ts'
 
 /**
- * The compliance results assigned to a person, for a handover. Only a query can tell who may see a result, so each row
- * names the rule and not the record. Secret results are left to the Today page of the responsible role. A row's `id` is
- * the follow-up's ID.
+ * Lists the compliance results assigned to a person, so that they can be handed over to a successor. Each row names
+ * only the rule and not the record, because the viewer's permission to see the record is not checked here. Secret
+ * results are omitted: the responsible role reassigns them from the Today page. A row's `id` is the ID of the result's
+ * follow-up.
  */
 const assignedResult: ResponsibilityKind = {
   label: 'resultFollowUp.assignedMany',

@@ -39,7 +39,10 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 
-/** The condition for the results that a reader may know of, limited to the rules that have a breach. */
+/**
+ * Builds the SQL condition for the compliance results that the user may see. For speed, it covers only rules that
+ * currently have a breach.
+ */
 export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
   visibleResults(db, deps, ability, undefined, await countsByRule(db, urgenciesOfOutcome('breached'), ''))
 

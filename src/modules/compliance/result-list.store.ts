@@ -68,8 +68,8 @@ function queryResultsByIndex(
 }
 
 /**
- * Results in order of urgency, the newest of each outcome first. `visible` is the condition for what the reader may
- * know.
+ * Lists compliance results, most urgent first and then newest first. `visible` is the SQL condition for the results
+ * that the user may see.
  */
 export const listResults = (
   db: Reader,
@@ -215,8 +215,8 @@ export const unitNames = cached(async (db, ids: readonly string[]): Promise<Read
 })
 
 /**
- * Lists the earlier results of an occurrence, latest first. They include the record's results from before it had
- * occurrences.
+ * Lists the history of one compliance result, latest first. If the record once had a single result for the rule, before
+ * it got one for each repetition of the duty, that older history is included.
  */
 export const pastResults = (db: Reader, {subject, subjectId, ruleId, occurrence}: RuleResultTable, limit: number) =>
   db

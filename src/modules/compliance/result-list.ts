@@ -8,7 +8,10 @@ export const resultsPageSize = 50
 /** Results are counted up to this number; beyond it the page says 'more than'. */
 export const maxCountedResults = 1000
 
-/** The filters of the list. Authority and severity belong to the rules, and stand for all rules that have them. */
+/**
+ * The filters of the list of compliance results. `authority` and `severity` are properties of rules, so they select the
+ * results of all rules with that issuing authority or severity.
+ */
 export type ResultFilter = Omit<ResultListQuery, 'rules'> & {
   rule?: string
   authority?: string

@@ -139,12 +139,15 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
 
 /** Groups the breaches of a list by record, so that a record has one row with its further breaches beneath it. */
 export function groupBreachesByRecord<Item extends ReturnType<typeof buildResultItem>>(items: readonly Item[]) {
-  // The calendar duties of one period share an id and differ by label. The occurrences of one record differ by label too.
+  // The grouping key needs more than the record ID. Different recurring duties share one ID for the same period, so
+  // they are told apart by label. Repetitions of a duty on one record also have different labels but belong together,
+  // so their record type is used instead.
   const recurring = new Set(items.flatMap(({occurrence, record}) => (occurrence ? record.id : [])))
   const keyOf = ({id, outcome, record}: Item) =>
     outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
   return [...Map.groupBy(items, keyOf).values()].map((group) => {
-    // Further occurrences of a rule follow its first, and are shown by their deadline alone.
+    // If a record breaches the same rule several times, those breaches are listed together. All but the first show only
+    // their deadline.
     const [first, ...others] = [...Map.groupBy(group, ({rule, missed}) => `${rule.id} ${missed}`).values()].flatMap(
       (alike) => alike.map((item, index) => ({...item, repeatsRule: index > 0 && item.dueOn !== null})),
     )

@@ -24,7 +24,10 @@ import {
 import type {RuleResultPastTable} from './tables.ts'
 import {describeExpectedValue, describeReference, parameterLabel} from './text.ts'
 
-/** One result with everything that led to it, as far as this reader may see the values. */
+/**
+ * Builds the page of one compliance result, with the comparisons that led to its outcome. The compared values are shown
+ * only if the user may see them.
+ */
 export function resultPage(
   deps: LawDeps,
   reading: ResultViewContext,

@@ -77,8 +77,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const marks = await loadFollowUpMarks(deps.db, rows, today)
   const page = resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
   if (!list.rows) return list.complete(page)
-  // A custom-sorted list is not grouped by record, which would undo the order. Raising a finding uses only the filters,
-  // so it is not offered while a column selection is active.
+  // If the user has chosen a sort order, breaches are not grouped by record, because grouping would change that order.
+  // The button that creates an audit finding is hidden while rows are narrowed by a column value, because it applies
+  // only the main filters and would include other rows.
   const records = page.items.flatMap((item) => groupBreachesByRecord([item]))
   const hasSelection = list.parameters.some(([name]) => name.startsWith('is.'))
   return list.complete({...page, records, makeFinding: hasSelection ? null : page.makeFinding})

@@ -45,8 +45,8 @@ export function recordRangeConditions(stretch: RecordRange): Expression<SqlBool>
 }
 
 /**
- * Writes the results of a check and keeps an earlier result that was different. Returns how many results were added,
- * removed or altered.
+ * Writes the results of a compliance check, and moves each result that they replace into the history. Returns how many
+ * results were added, removed or altered.
  */
 export async function writeResultDifference(
   db: Writer,

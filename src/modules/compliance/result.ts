@@ -18,9 +18,9 @@ function isEvent({subject}: Rule, name: string): boolean {
 }
 
 /**
- * Returns the date that places a result in a fiscal year. A met result counts on the date the act was done, and any
- * other on its due date. An act without a deadline counts on its own date. Returns null for an undated condition, such
- * as a valid national ID.
+ * Returns the date that decides which fiscal year a compliance result belongs to. For a duty that was met, this is the
+ * date on which it was performed, and for any other outcome its due date. For an action without a deadline, it is the
+ * date of the action. Returns null if the rule involves no date, such as the rule that a national ID must be valid.
  */
 function findCountingDate(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null {
   const {outcome, dueOn, nextOn, reasons} = evaluation
@@ -55,8 +55,9 @@ export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: num
   outcome === 'breached' && urgency === 0
 
 /**
- * Whether a result belongs on the to-do lists. A duty that was done late or has lapsed does not, although it stays a
- * breach. An act without a deadline that was done wrongly does, until it is corrected.
+ * Whether a compliance result should appear on users' to-do lists. A duty that was performed late, or can no longer be
+ * performed, remains a breach but leaves nothing to do. By contrast, a mistake under a rule without a deadline stays on
+ * the lists until it is corrected.
  */
 export const resultNeedsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
   actionableOutcomes.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
@@ -102,8 +103,9 @@ export function toEvaluatedResult(
     countsOn: beganOn ?? (standing && findCountingDate(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
-    // A forbidden situation that has ended gets its first day as its due date. Having a due date takes it off the to-do
-    // lists.
+    // A prohibited situation, such as an auditor holding a finance duty, has no deadline. Once it has ended, its start
+    // date is stored as `dueOn`, because `resultNeedsAction` drops a past breach from the to-do lists only if it has a
+    // due date.
     dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
     grounds: serializeGrounds(rule, evaluation),
@@ -166,7 +168,7 @@ export type ResultDifference = {
   added: EvaluatedResult[]
   differing: Map<string, EvaluatedResult>
   gone: string[]
-  /** The results among `differing` whose occurrence has another key now. */
+  /** The results in `differing` whose `occurrence` key has changed, each with its previous key. */
   rekeyed?: {result: EvaluatedResult; formerKey: string}[]
 }
 
@@ -197,8 +199,9 @@ export function diffResults(stored: readonly StoredResult[], found: readonly Eva
 }
 
 /**
- * Finds the result that continues a stored result when a record gets its first occurrences or loses its last. The
- * stored result thus keeps its address, assignment and exception, also across an upgrade.
+ * A record has either one result under a rule, or one for each repetition of the rule's duty. When it switches between
+ * the two, for example after an upgrade, this picks the new result that takes over the stored row. The result's URL,
+ * assignment and exception are thereby preserved.
  */
 function successorOf(row: StoredResult, candidates: readonly EvaluatedResult[]): EvaluatedResult | undefined {
   if (row.occurrence !== '') return candidates.find(({occurrence}) => occurrence === '')
@@ -224,7 +227,7 @@ export const isSameResult = (row: RuleResultTable, found: EvaluatedResult): bool
   row.nextOn === found.nextOn &&
   row.grounds === found.grounds
 
-/** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
+/** The number of compliance results with the same rule, unit and outcome, among the results that the user may see. */
 export type ResultCount = {
   subject: string
   ruleId: string

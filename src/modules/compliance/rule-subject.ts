@@ -15,7 +15,7 @@ export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): 
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
   )
 
-/** The subjects with a recurring duty that the reader may do. */
+/** Lists the rule subjects that have a recurring duty which the user has permission to perform. */
 export const listPermittedDuties = (modules: readonly Module[], ability: Ability) =>
   listRuleSubjects(modules).flatMap((each) => {
     const work = each.duty ?? each.yearsWork

@@ -70,7 +70,10 @@ const columnsOf = (outcome: Outcome, t: ResultViewContext['t']) =>
 export const outcomeHeadings = (some: readonly Outcome[], {t}: ResultViewContext) =>
   some.map((outcome) => ({outcome, label: t(`outcome.${outcome}`), columns: columnsOf(outcome, t)}))
 
-/** The law library: all rules with their sources and results, among the records this reader may know of. */
+/**
+ * Builds the page that lists all compliance rules with their legal sources. The result counts cover only records that
+ * the user may see.
+ */
 export function rulesPage(reading: ResultViewContext, counts: readonly ResultCount[]) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)

@@ -10,7 +10,10 @@ import {countVisibleResults} from './result-counts.store.ts'
 import {buildResultViewContext} from './result-view.ts'
 import {rulePage, rulesPage} from './rule.page.ts'
 
-/** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
+/**
+ * Registers the pages that list and explain the compliance rules. Every signed-in user may open them, and the result
+ * counts cover only records that the user may see.
+ */
 export function ruleRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: '/compliance/rules',

@@ -127,8 +127,9 @@ function buildVisibilityParts(
  * rule, or all facts of a rule that the office added.
  */
 export function ruleVisibilityRequirements(shipped: Catalogue) {
-  // An added rule requires access to all its facts, because it could test a public field only in order to leak a
-  // restricted one.
+  // To see the results of a rule that the office added, a user must be allowed to read every field that the rule uses.
+  // Otherwise someone could write a rule on a public and a restricted field, and infer the restricted value from its
+  // results.
   const needsAll = ({id}: Rule) => !shipped.rules.has(id)
   return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedRuleFacts(rule) : requiredRuleFacts(rule))}
 }
@@ -158,7 +159,8 @@ function buildSubjectConditions(
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
     const first = group[0] as Rule
-    // One field stands for all the fields that have the same permissions.
+    // Fields with identical permissions would give identical SQL conditions, so only one field of each such group is
+    // used.
     const fields = [...new Map(factsOf(first).map((field) => [reachOf(field), field])).values()]
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []

@@ -23,7 +23,8 @@ export async function filterVisibleResults<Result extends Pick<EvaluatedResult, 
   const key = asciiParameter(db)
   for (let from = 0; from < results.length; from += maxTerms) {
     const batch = results.slice(from, from + maxTerms)
-    // The empty first term gives the columns the types and collations of the table.
+    // The first `select` of the union returns no rows. It only makes the union's columns take their types and
+    // collations from `rule_result`.
     const query = `select place from (select 0 as place, subject, subject_id, rule_id from rule_result where 1 = 0
       ${batch.map((_, at) => `union all select ${from + at}, ${key}, ${key}, ${key}`).join(' ')}) as rule_result where ${visible.text}`
     const keys = batch.flatMap(({subject, subjectId, ruleId}) => [subject, subjectId, ruleId])

@@ -39,7 +39,8 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const {outcomeName, of, heading, sentence, citation, doubt} = buildResultPanelItem(reading, row, own)
     const {exceptedUntil} = marks(row)
     const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
-    // The heading of an undecided result is the rule's title. Without quotation marks it would read as a fact.
+    // An undecided result is headed by the rule's title, which states what is required. It is put in quotation marks,
+    // so that it does not read as a claim that the requirement was met.
     const title = `“${heading}”`
     const textWith = (values: string | null) =>
       `${t(`outcome.${outcomeName}`)}: ${[of, title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
@@ -94,7 +95,9 @@ async function currentResults(check: CheckContext, queries: RecordSelection[]): 
 
 const batchSize = 200
 
-/** Judges records without storing anything, and returns the warnings that the reader may know of. */
+/**
+ * Evaluates the compliance rules for records without storing anything, and returns the warnings that the user may see.
+ */
 async function findWarnings(check: CheckContext, query: RecordSelection): Promise<EvaluatedResult[]> {
   const {deps} = check
   const ids = await resolveRecordIds(deps.db, query)

@@ -59,8 +59,8 @@ export const separateCheckSource = (day: Day): ResultSource => ({
 const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissedCondition}`
 
 /**
- * The sources of the breaches that began within a period. Each is matched by its first row, unless that row was
- * replaced on the same day.
+ * The query sources for the breaches that began within a period. A breach can have several history rows, so only its
+ * first row is selected. A row that was replaced on the day it was written is skipped.
  */
 const begunWithin = (db: Reader, from: Day, to: Day): ResultSource[] => {
   const now = currentBreachSource(db)

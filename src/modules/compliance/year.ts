@@ -8,7 +8,10 @@ import type {CheckedDayTable} from './tables.ts'
  */
 type Source = 'standing' | 'kept' | 'checked' | 'none'
 
-/** What is known of the past: since when results are kept, and which days were checked separately. */
+/**
+ * The past dates for which compliance results are available: every date from the first check (`firstOn`) onwards, and
+ * the dates that were checked retrospectively (`days`).
+ */
 export type ResultHistoryCoverage = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
 
 /** A fiscal year in the Buddhist Era, with the last date that its results cover and their source. */

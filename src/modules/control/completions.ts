@@ -20,8 +20,8 @@ export const controlDutyCompletions: Record<string, Completion> = {
     const risks = parseRiskSnapshot(content).filter(({kind}) => kind === 'corruption')
     if (risks.length === 0 || !approvedOn) return null
     if (signedOn === approvedOn) return approvedOn
-    // A corruption risk may have been added only in a revision, and then counts from the date on which the revision was
-    // signed.
+    // If corruption risks were added only in a revision of the plan, the duty to assess them was completed on the date
+    // that the revision was signed, not on the plan's first approval.
     return earlier ?? (risks.some(({recordedAt}) => bangkokDay(recordedAt) <= approvedOn) ? approvedOn : signedOn)
   }),
   'risk-report': planCompletion(({reportedOn}, earlier) => reportedOn && (earlier ?? reportedOn)),

@@ -59,11 +59,11 @@ export const controlStateBadge = (state: State, t: Translate): Badge => ({
   label: t(`control.state.${state}`),
 })
 
-/** Converts field values to labelled facts, and omits empty values. */
+/** Converts field values to label and value pairs for display, and omits empty values. */
 export const toLabelledFacts = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>
   Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`control.field.${name}`), value}] : []))
 
-/** The link to a step's form. */
+/** Builds the hyperlink to one of this module's forms, labelled with the form's title. */
 export const stepLink = (name: string, href: string, t: Translate): ControlPageLink => ({
   label: t(`control.step.${name}.title`),
   href,

@@ -1,4 +1,5 @@
-// Finds the next form on the way to a sent report, an approved risk plan or a report on that plan.
+// Finds the form that a user must fill in next to meet a compliance rule: sending the internal control report, having
+// the risk plan approved, or reporting on that plan's results.
 
 import {can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'

@@ -1,5 +1,5 @@
-// Shows the scan in place of a form that was signed on paper. The data entered from such a form is incomplete, so it is
-// never shown above a signature.
+// For an internal control form that was signed on paper, shows its scan instead of a generated document. Only part of
+// such a form is typed into Mukda, and that partial content must never be printed as if it had been signed.
 import type {Deps} from '#core'
 import {textBlock} from '#services/approvals'
 import {

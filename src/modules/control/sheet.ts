@@ -18,7 +18,10 @@ import type {ControlComponents, ControlRowTable} from './tables.ts'
 
 export const sheetView = 'control/print'
 
-/** The whole text of a form that exists only on paper. Archived forms are recognised by it, so it must not change. */
+/**
+ * The placeholder text that refers to the scan of a form which exists only on paper. The code recognises such forms in
+ * the archive by this exact text, so it must not change.
+ */
 export const seeScanText = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 
 /**
@@ -27,13 +30,16 @@ export const seeScanText = 'จัดทำและลงนามบนกร�
 export type ControlFormPage = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
 
 /**
- * The signature block of a form. Without the date `on`, the form is marked as a draft, unless `isUp` says that it was
- * submitted and may be signed by hand. `signature` holds JSON lines, and `post` is printed under the line until someone
- * signs.
+ * The signature block of a printed form. `on` is the date of signing. An unsigned form is marked as a draft, unless
+ * `isUp` is true, meaning that it has been submitted and may be signed by hand. `signature` holds the signer's name and
+ * title lines as JSON. Until the form is signed, the job title `post` is printed instead.
  */
 type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
 
-/** Warns that the wording of the ปค. forms is unchecked, until the office confirms it. The warning is printed with an unsigned form. */
+/**
+ * Builds a warning that the wording of Mukda's internal control (ปค.) forms has not been verified. It appears until the
+ * office confirms the wording, and is printed with any unsigned form.
+ */
 export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<DocumentNote[]> {
   if (await isSourceConfirmed(db, 'control.formsChecked')) return []
   const key = 'control.recalled'

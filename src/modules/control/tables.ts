@@ -27,7 +27,7 @@ export type ControlComponents = Record<
   string | null
 >
 
-/** What became of an improvement or a measure. */
+/** The progress reported on a planned control improvement, or on a measure against a risk. */
 type Progress = {progress: 'done' | 'under-way' | 'not-begun' | null; progressWords: string | null}
 
 /**

@@ -134,7 +134,8 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {subject: {$in: subjects}})
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
-  // Count tasks are left out of the calendar, because their due date could come from a confidential matter.
+  // Tasks that summarise several records as a count are left out of the calendar, because such a task's due date could
+  // come from a confidential matter.
   calendar: {deadline: (task) => (task.count === undefined ? defaultDeadlineLabel(task) : null)},
   discreet: true,
   healthChecks: {matters: matterReadersHealthCheck},

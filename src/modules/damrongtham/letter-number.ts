@@ -3,8 +3,9 @@ import {issueRegisterNumber, letterRegister, type NumberedDocument} from '#servi
 import {letterPrefix} from '#services/settings'
 
 /**
- * Takes the next number from the register of outgoing letters, formatted for printing. HR maintains that register, so
- * the holder's label must not identify a matter.
+ * Takes the next number from the register of outgoing letters, formatted for printing. `holder` describes the letter
+ * that gets the number. Its label appears in the register, which HR staff read, so the label must not identify a
+ * matter.
  */
 export async function takeLetterNumber(tx: Tx, deps: Deps, provinceId: string, holder: Omit<NumberedDocument, 'on'>) {
   const register = {provinceId, code: letterRegister}

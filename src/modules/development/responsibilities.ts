@@ -5,8 +5,8 @@ import {listOpenPlansBySuperior} from './plan/plan.store.ts'
 import {individualPlanPath, individualPlanSubject} from './plan/plan.ts'
 
 /**
- * A superior's responsibility for individual plans. No successor is chosen by hand: `syncPlanSuperiors` assigns each
- * plan to the unit's head or appraiser.
+ * Declares that a superior is responsible for subordinates' individual development plans. When the superior leaves, no
+ * one has to pick a replacement: `syncPlanSuperiors` reassigns each plan to the unit's head or appraiser.
  */
 const individualPlan: ResponsibilityKind = {
   label: 'individualPlan.handover',

@@ -149,7 +149,10 @@ export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
 export const listDutyItems = (db: Reader, dutyId: string) =>
   db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
 
-/** Lists the items of open years that are completed automatically by one of the named `Completion`s. */
+/**
+ * Lists the checklist items, in open duty years, that one of the named `AutoCompletionRule`s can mark as done. Such a
+ * rule marks an item as done automatically when a matching record exists in Mukda.
+ */
 export const listItemsByCompletion = (db: Reader, names: readonly string[]) =>
   db
     .selectFrom('dutyItem')

@@ -73,7 +73,8 @@ export type DutyItemTable = Recorded & {
   /** The item's requirements, as a JSON list of sentences. */
   demands: Json<string[]>
   /**
-   * The live page that the checklist suggests as evidence. The page covers the fiscal year `yearsBack` years earlier.
+   * The key of the Mukda-generated page that the checklist suggests as evidence for this item. `yearsBack` selects the
+   * page's fiscal year: 0 for the duty's own year, 1 for the year before.
    */
   page: string | null
   yearsBack: number
@@ -86,11 +87,11 @@ export type DutyItemTable = Recorded & {
   /** The requirements that the item's owner has marked as met, as a JSON list. */
   met: Json<string[]>
   doneOn: Day | null
-  /** The name of the `Completion` that marks this item as done automatically. */
+  /** The name of the `AutoCompletionRule` that marks this item as done automatically. */
   doneBy: string | null
   /**
-   * The date of the record that completed the item automatically. While it is set, only that record can change the
-   * item's state.
+   * If a record elsewhere in Mukda, such as an approved plan, marked this item as done automatically, the date of that
+   * record. While it is set, users cannot change the item's status by hand.
    */
   recordOn: Day | null
   /** When the office decided not to do a `waived` item. Earlier releases stored no date. */
@@ -105,7 +106,7 @@ export type DutyEvidenceTable = Recorded & {
   title: string
   url: string | null
   page: string | null
-  /** The year that a live page is about. */
+  /** If the evidence is a page that Mukda generates from its records, the fiscal year that the page covers. */
   fiscalYear: number | null
   onDay: Day
   withdrawnOn: Day | null

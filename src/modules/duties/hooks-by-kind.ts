@@ -1,5 +1,5 @@
-// The hooks of the duties implemented in this module. Modules that depend on it extend a duty year's page through their
-// `panels` instead.
+// The hooks that customise a duty year for each duty implemented in this module. Duties implemented in other modules
+// have no hooks here; those modules add content to the year's page through their `panels`.
 import type {DutyKind} from './duty.ts'
 import {ethicsHooks} from './ethics/ethics.work.ts'
 import type {DutyKindHooks} from './kind-hooks.ts'

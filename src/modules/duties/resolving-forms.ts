@@ -1,4 +1,4 @@
-// Finds the form in which a user can resolve a compliance result of a yearly duty.
+// Finds the form on which a user can fix a yearly duty's breach of a compliance rule.
 import {can, type Reader, rowById} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
@@ -37,8 +37,8 @@ const publicationForm = ({id, state, page}: DutyItemTable) =>
   state === 'waived' ? `${dutyItemPath(id)}/reopening` : disclosurePath(id, page === null ? 'link' : 'pages')
 
 /**
- * Returns the form for correcting a publication date. Content that Mukda published late may have appeared elsewhere on
- * time, which is recorded as a dated link.
+ * Returns the form on which a user can fix a late publication date. If the content was published late in Mukda but on
+ * time on another website, the user records that website's URL with the earlier date.
  */
 const publicationDateForm = ({id, itemId, url}: DisclosureSummary) =>
   disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
@@ -89,8 +89,9 @@ export const pmqaSubmissionResolvingForm = inOpenYear('pmqa', async (db, {id}, c
 })
 
 /**
- * Finds the form that resolves a compliance result of a PMQA assessment. Reviewed answers change only by an amendment,
- * and after the assessor's result only the assessor's score can be corrected.
+ * Finds the form on which a user can fix a PMQA assessment's breach of a compliance rule. After the review, answers can
+ * be changed only through the amendment form. After the external assessor's result is recorded, only the assessor's
+ * score can be corrected.
  */
 export async function pmqaAssessmentResolvingForm(
   id: string,

@@ -20,13 +20,13 @@ declare module '#core' {
      */
     Docket: 'read' | 'review' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
     /**
-     * The actions that an assignment to a docket can grant. None grants `assign`, which is listed only because every
-     * docket action is also checked against assignments.
+     * The actions that a user can gain by being assigned to a docket. No assignment grants `assign`. It is in this type
+     * only because the access check looks up the same action name on both `Docket` and `DocketDuty`.
      */
     DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
     /**
-     * The accused are subjects of compliance rules, but have no permissions of their own: access depends on their
-     * docket.
+     * `Accused` is declared so that compliance rules can refer to accused people. It has no actions, because access to
+     * an accused person's record follows from access to the docket.
      */
     Accused: never
     DocketBar: 'heed'
@@ -72,8 +72,8 @@ export const abilities: DefineAbilities = (define) => {
   const reviewing = [...provincesWithDisciplinaryPower(define), ...provinces(fallbackCaseManagerRole)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketDutiesKey)}}
-  // Users who can enter dockets get the officer's rule in advance, because they become the officer within the same
-  // request.
+  // A user who creates a docket becomes its case officer during that HTTP request, after permissions were built.
+  // Everyone who may create dockets therefore gets the case officer's permission rule in advance.
   for (const duty of new Set([...tied(docketDutiesKey), ...(entering.length > 0 ? ['officer'] : [])]))
     allow(actionsByDuty[duty as keyof typeof actionsByDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
@@ -91,8 +91,8 @@ export const abilities: DefineAbilities = (define) => {
 }
 
 /**
- * Lists the provinces in which the user holds an office's disciplinary power. A general delegation of all document
- * types does not confer it.
+ * Lists the provinces in which the user may exercise the disciplinary authority of a position, such as governor. A
+ * general delegation to sign all document types does not include that authority.
  */
 const provincesWithDisciplinaryPower = ({provinces, mandates}: Abilities, of: Office = 'governor'): string[] => [
   ...provinces(of),
@@ -112,7 +112,8 @@ function approvalAbilities(define: Abilities): void {
   const barred = tied(deniedRequestsKey)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
-  // A submitter who loses access to the docket loses these requests too, because they are then in `barred` below.
+  // Users may manage the approval requests that they submitted. If a user loses access to the docket, those requests
+  // appear in `barred`, and the `forbid` rule below overrides this permission.
   allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.

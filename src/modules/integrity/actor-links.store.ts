@@ -28,8 +28,8 @@ const queryAccessRows = cachedQuery((db: Reader, {accountId, officialId, ownDesk
     .where(isKeeper)
     .where('docket.id', 'not in', bars)
     .select([tie('kept'), 'decision.id'])
-  // Include recently ended requests, so that a user who recorded a signature, or acted just after someone else, can see
-  // the outcome.
+  // Also include recently closed approval requests. Otherwise a user would lose access the moment a request closes, for
+  // example on recording its signature, and could not see the outcome.
   const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(maxRecentlyEnded))
   // Join on the request's subject, because a step does not yet store the ID of a request that is still being submitted.
   const approvalRequests = steps

@@ -18,9 +18,9 @@ export const docketDutiesKey = 'integrity.duties'
 /** The key of the list of the user's expired assignments that the nightly job has not yet ended. */
 export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
 /**
- * The keys of two lists of approval requests. The first holds the pending and recently ended requests in dockets that
- * the user manages. The second holds the denied requests: all those in dockets from which the user is excluded, and
- * those that the user submitted in a docket no longer assigned to them.
+ * The key of the list of pending and recently closed approval requests in the dockets that the user manages.
+ * `deniedRequestsKey`, below, is the key of the requests that the user must not see: those in dockets from which the
+ * user is excluded, and those that the user submitted in a docket no longer assigned to them.
  */
 export const managedRequestsKey = 'integrity.kept-papers'
 export const deniedRequestsKey = 'integrity.barred-papers'

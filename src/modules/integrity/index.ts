@@ -95,8 +95,8 @@ export const integrity: Module = {
       under: [interestsPath, '/integrity/gift-policies', '/integrity/post-changes'],
       shows: (ability) => canSome(ability, 'report', giftSubject),
     },
-    // This entry is hidden for every official, so that the menu does not reveal an accusation to someone who sees the
-    // screen.
+    // The link to a user's own disciplinary cases is never shown in the menu. If it appeared only for accused
+    // officials, anyone who saw their screen would know that they were accused.
     {
       label: 'dockets.own.nav',
       href: ownCasesPath,
@@ -128,8 +128,8 @@ export const integrity: Module = {
   ],
   healthChecks: {cases: docketReadersHealthCheck},
   async start({db}) {
-    // Dockets from an earlier release predate the second reader. The guard job assigns them to that reader, or excludes
-    // that reader from them.
+    // Earlier releases had no fallback case manager (the chief auditor). Schedule the job that refreshes docket access,
+    // so that each older docket is either opened to the chief auditor or barred to them.
     if (await hasUnmanagedOrWithdrawnDockets(db))
       await scheduleJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },

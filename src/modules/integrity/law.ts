@@ -19,8 +19,8 @@ export const disciplineParameters = {
 
   leastMembers: civilServiceParameter('inquiry-committee-composition', 'leastMembers'),
   /**
-   * The percentage of members that every meeting requires. Meetings on the charge and on the opinion also require
-   * `leastPresent` members.
+   * The quorum for any meeting of an inquiry committee, as a percentage of its members. Meetings that decide the
+   * charges or the final opinion also need at least `leastPresent` members.
    */
   presentPercent: civilServiceParameter('inquiry-committee', 'presentPercent'),
   leastPresent: civilServiceParameter('inquiry-committee', 'leastPresent'),

@@ -6,8 +6,9 @@ import {giftSubject} from './gift/gift.ts'
 import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
 
 /**
- * Determines when the complaint records begin. Dockets from which any reader of the statistics is excluded are ignored,
- * because the starting month could reveal them.
+ * Determines the date from which the office has recorded complaints in Mukda. A docket is ignored if someone who can
+ * view the statistics is barred from it. That person could otherwise infer the hidden docket from an unexpectedly early
+ * start date.
  */
 export const complaintRecordSource: RecordSource = {
   setting: 'records.complaints',

@@ -33,10 +33,10 @@ const officeLevelCondition = {level: {$in: ['province', 'agency', 'group']}}
 
 /**
  * Defines the permissions on performance agreements. HR manages the agreements of the offices in its scope. The head of
- * an office makes its agreement and receives those of its staff. An agency's clerk reports its progress, and officials
- * report on the indicators they are responsible for. The governor and deputy governors can read the agreements of
- * offices but not of individuals. Everyone has access to their own agreement. Draft results are visible only to those
- * who may report them, and no one verifies their own report.
+ * an office signs that office's agreement, and countersigns the agreements of its staff. An agency's clerk reports the
+ * agency's progress, and officials report on their own indicators. The governor and deputy governors can read the
+ * agreements of offices but not of individuals. Everyone has access to their own agreement. Draft results are visible
+ * only to users who may report them, and no one verifies their own report.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, units}) => {
   if (actor.kind !== 'account') return

@@ -1,5 +1,6 @@
-// Ends the access of appraisers, reviewers and indicator owners when the personnel register shows that they have left
-// or moved. They have no role assignment that could expire, and finished records still name them.
+// Ends the access of appraisers, reviewers and indicator owners who have left the service or moved to another unit.
+// Their access comes from being named on a record and not from a role that could expire, so the personnel register must
+// be checked.
 import {type Abilities, type ActorLinks, cachedQuery, type LoadActorLinks, type Reader, sqlBangkokDay} from '#core'
 import {pluckIds} from '#lib'
 import {firstMoveDateSql, isOutOfServiceOn, listMoveDates, loadServiceTimeline} from '#modules/personnel'

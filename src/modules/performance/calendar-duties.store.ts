@@ -23,8 +23,8 @@ export const performanceCalendarDuties = [
         .where('unitId', '=', unitId)
         .where('staffKind', '=', 'ข้าราชการ')
         .execute(),
-    // A round already under way when the office started using Mukda is finished on paper, so it is checked only if it
-    // was entered.
+    // An appraisal round that began before the office started using Mukda is finished on paper. Its deadline is
+    // therefore checked only if someone has entered the round in Mukda.
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
     href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,

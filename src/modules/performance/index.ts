@@ -117,7 +117,8 @@ export const performance: Module = {
   },
   tasks: [
     defineTaskSource(anyAudience(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
-    // An official without a role reports only on a personal agreement, which has no closing sheet.
+    // Year-end score approval covers only agencies. Officials without a role report only on their personal agreements,
+    // so they get none of these tasks.
     defineTaskSource(
       ({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'),
       closingTasks,

@@ -1,4 +1,5 @@
-// Finds the forms that resolve compliance results about agreements and appraisal rounds.
+// Finds the form on which a user can fix a rule breach that a compliance check found in an agreement or an appraisal
+// round.
 
 import {can, type Reader, rowById} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
@@ -76,8 +77,8 @@ export async function findAgreementResolvingForm(
 }
 
 /**
- * Finds the resolving form for the fiscal year's first signed agreement, or else for the agreement closest to being
- * signed.
+ * Finds the form for fixing a breach of the rule on signing a fiscal year's agreement. It uses the year's first signed
+ * agreement, or else the agreement closest to being signed.
  */
 export async function findFirstAgreementResolvingForm(
   fiscalYear: number,
@@ -126,8 +127,8 @@ export async function findAppraisalRoundResolvingForm(
 }
 
 /**
- * Finds the form that lets an appraisal be scored again, which corrects its score or rating. Other facts have no form,
- * because the announced round fixes the period and weights.
+ * Finds the form that reopens an appraisal for scoring, to fix a rule breach in its score or rating. Returns null for
+ * other breaches, because the period and weights are set by the round's announcement.
  */
 export async function findAppraisalResolvingForm(
   id: string,

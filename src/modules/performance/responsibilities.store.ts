@@ -8,8 +8,8 @@ import {listSuperiorsOnDate} from './appraisal/superiors.ts'
 import {listOpenAppraisalRounds} from './round/round.store.ts'
 
 /**
- * Lists the unscored appraisal segments of an appraiser. It includes those that passed to a higher superior because the
- * appraiser's position is vacant, so that a late handover still finds them.
+ * Lists the appraisal segments that an appraiser has not scored. If the appraiser has left, a higher superior may have
+ * received them automatically. Those segments are included, so that they can still be handed over to a successor.
  */
 export async function listUnscoredSharesOfAssessor(db: Reader, officialId: string, today: Day) {
   const open = appraisalsWithNames(db)

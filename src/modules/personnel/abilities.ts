@@ -77,7 +77,10 @@ const listGroupFields = (...groups: FieldGroup[]): string[] => groups.flatMap((g
 /** The roles that maintain the personnel register, each within its own units. */
 export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
 
-/** The subjects whose events are stored under an official's ID, so that the official can see who accessed them. */
+/**
+ * The record types whose audit trail events are stored under an official's ID, so that officials can see who accessed
+ * their data.
+ */
 const ownRecords = ['Official', 'OfficialFile', 'OfficialDocument']
 const registerRecords = [...ownRecords, 'OfficialEntry', 'OfficialFamily', 'CorrectionRequest']
 const registerExports = [

@@ -21,8 +21,8 @@ const titles: Record<Office, RegExp> = {
 }
 
 /**
- * Scores how well a position matches an office; 0 means no match. If several positions in a unit match, the highest
- * score holds the office.
+ * Scores how well a job position matches a signing role (`office`), such as governor or unit head; 0 means no match.
+ * The holder of the unit's highest-scoring position is taken to have that role.
  */
 export function rankPositionForOffice(
   office: Office,

@@ -1,8 +1,9 @@
 import {listEarliestDates, type RecordSource} from '#services/settings'
 
 /**
- * Determines when the personnel records begin, from the province's own orders. Orders copied from paper are ignored,
- * because they extend only one person's history.
+ * Determines the date from which Mukda's personnel records cover the province, using the earliest orders drafted in
+ * Mukda. Orders entered from paper are ignored, because an old order may have been entered for just one person's
+ * history.
  */
 export const personnelRecords: RecordSource = {
   setting: 'records.personnel',

@@ -26,7 +26,7 @@ export const unitRecord: RecordKind = {
   namedSince: loadUnitRenameDates,
 }
 
-/** Fields of events that stand for a field of the official with another name. */
+/** Maps field names in audit trail events to the corresponding fields of an official, where the names differ. */
 const fieldAliases: Readonly<Record<string, string>> = {
   postingSince: 'positionSince',
   salarySince: 'salary',

@@ -26,7 +26,10 @@ const maxUnitsForDirectSearch = 3
 
 /** Forms of address, which no record stores. */
 const honorificPattern = /^(?:คุณหมอ|คุณครู|คุณ|ท่าน|พี่|น้อง|ลุง|ป้า|น้า|หมอ|(?:ดร|ผอ|นพ|พญ|mrs|mr|ms|dr)\.?|khun)/
-/** These are also words of position titles, so they are forms of address only when joined to a name. */
+/**
+ * Forms of address that also occur in position titles. The search treats them as forms of address only when they are
+ * attached to a name.
+ */
 const positionHonorificPattern = /^(?:ครู|อาจารย์|หัวหน้า|ปลัด|รอง)/
 
 const stripHonorific = (word: string): string => {
@@ -39,7 +42,8 @@ function withoutTitles(words: string[]): string[] {
   const names = words
     .filter((word) => !readTitle(word).ok && word.replace(honorificPattern, '') !== '')
     .map((word) => {
-      // One letter is no name: 'ส.ต.ง.' is an abbreviation, and not the rank 'ส.ต.' followed by a name.
+      // Strip a title only if more than one letter remains. For example, 'ส.ต.ง.' is an agency's abbreviation, not the
+      // rank 'ส.ต.' followed by a name.
       const rest = splitTitle(word)?.rest ?? word
       return rest.replaceAll('.', '').length > 1 ? rest : word
     })

@@ -33,7 +33,7 @@ export type UnitTable = {
   version: number
 }
 
-/** The state of a unit from a day on (null: the first day is not known) until the next one. */
+/** One version in a unit's history. It applies from `validFrom` (null if unknown) until the next version starts. */
 export type UnitStateTable = {
   id: string
   unitId: string
@@ -84,7 +84,7 @@ export type OfficialTable = {
   phone: string | null
   email: string | null
   status: string
-  /** 1 if an official stored as having left is in fact serving outside the province. See `servesElsewhere`. */
+  /** 1 if an official stored as having left is in fact serving outside the province. See `servingElsewhereStatus`. */
   isElsewhere?: number | null
   retiresOn: string | null
   onProbationSince: string | null
@@ -127,8 +127,9 @@ export type ProbationEvaluationTable = {
 }
 
 /**
- * A dated row, true from `validFrom` on (null: the first day is not known). A corrected row is kept as superseded.
- * `pending` is 1 until its day has come and the official's own row has its values.
+ * A row in the history of an official's postings, salaries or statuses. It applies from `validFrom`, which is null if
+ * unknown. A corrected row is kept and marked as superseded. `pending` is 1 until the start date arrives and the values
+ * are copied to the `official` table.
  */
 export type OfficialDatedRow = {
   id: string

@@ -23,7 +23,10 @@ export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: strin
   return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}
 }
 
-/** Converts a body to the blocks of this view, in which a heading shares a block with the paragraph below it. */
+/**
+ * Converts a document's body to the blocks that the privacy document view renders. Each heading is merged into one
+ * block with the paragraph below the heading.
+ */
 function convertBodyToBlocks({opening, blocks, closing}: DocumentBody): LivePageBlock[] {
   const converted: LivePageBlock[] = opening ? [{text: opening}] : []
   for (const block of blocks) {

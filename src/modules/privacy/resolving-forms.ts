@@ -15,8 +15,9 @@ import {requestById} from './request/request.store.ts'
 import {requestPath, requestSubject} from './request/request.ts'
 
 /**
- * Returns the form that resolves a request's compliance result. For an answered request this is the withdrawal form,
- * because an answer's date is corrected by withdrawing the answer and entering it again.
+ * Finds the form in which a user can fix a compliance rule violation on a data subject request. For an unanswered
+ * request this is the answer form. For an answered request it is the withdrawal form, because a wrong answer date is
+ * corrected by withdrawing the answer and entering it again.
  */
 export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
   const request = await requestById(deps.db, id)

@@ -1,5 +1,5 @@
-// Finds the forms that resolve the compliance results of quality assessments. A form returned as a plain path is meant
-// for the head of the audit unit.
+// Finds the forms in which a user can fix a compliance rule violation concerning quality assessments. If a function
+// returns only a URL path, without a role, the form is for the head of the audit unit.
 import {can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'

@@ -6,8 +6,9 @@ import {civilServantStaffKind, employeeStaffKind, type RoundKey, roundPath, roun
 import {orderingForm} from './rule-subject/resolving-forms.store.ts'
 
 /**
- * Builds the shared part of the duty to order salary increases for a staff category. A round counts for the period that
- * it rewards, which ends the day before the increase takes effect.
+ * Builds the common settings for the recurring legal duty to issue salary increase orders. A salary round fulfils the
+ * duty for the work period that ends the day before the increase takes effect. For example, the round of 1 April covers
+ * the period ending on 31 March.
  */
 const buildRoundDuty = (staffKind: RoundKey['staffKind']) =>
   ({

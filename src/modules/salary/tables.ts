@@ -22,7 +22,10 @@ export type SalaryTableTable = Recorded & {
   groupMaxima: Json<Record<string, number>>
 }
 
-/** 'open': the figures of those who are in no order can change. 'settled': its orders are drafted. 'ordered': one of them is issued. */
+/**
+ * The status of a salary round. 'open': HR can still change the increases that are not yet in an order. 'settled': the
+ * orders are drafted. 'ordered': at least one order is issued.
+ */
 export type RoundState = 'open' | 'settled' | 'ordered'
 
 export type SalaryRoundTable = Recorded & {
@@ -111,7 +114,10 @@ export type SalaryLineTable = {
   specialPay: number | null
   orderId: string | null
   letterSentOn: Day | null
-  /** 1: the records no longer give this result. 0: the records have changed, but give the same result. */
+  /**
+   * Set when the official's records change after the increase was ordered. 1 means that the increase is now wrong and
+   * needs an amending order. 0 means that the change does not affect the increase.
+   */
   toAmend?: number | null
   version: number
 }

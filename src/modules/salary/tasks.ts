@@ -7,8 +7,9 @@ import {amendmentsPath, isEmployeeRound, roundPath} from './round/round.ts'
 import type {SalaryRoundTable} from './tables.ts'
 
 /**
- * Finds the form for a round's next step, if the round and its orders alone determine the step. An open round has none,
- * because its next step depends on every line. The form of one order also handles the round's other orders.
+ * Finds the form for HR's next task in a salary round, using only the round and its orders. No form is returned for an
+ * open round, because its next task depends on each official's data. Linking to one order is enough, because that
+ * order's form processes the round's other orders too.
  */
 async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTable): Promise<Pick<Task, 'form'>> {
   if (state === 'open') return {}

@@ -5,7 +5,10 @@ import {isSingleRecordRole, privilegedRoles, provincialHrRoles, signerOfficeRole
 declare module '#core' {
   interface Permissions {
     Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
-    /** `recover`: to confirm a password link or a factor reset for the role's holder. See `peer-scope.store.ts`. */
+    /**
+     * `recover` is the permission to approve a password reset link or a two-factor reset for the user who has this
+     * role. See `peer-scope.store.ts`.
+     */
     RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'refuse' | 'record' | 'follow' | 'recover'
     AccountLink: 'read' | 'confirm'
     Invitation: 'make'
@@ -67,7 +70,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('recover', 'RoleGrant', grants)
   }
   if (isOverseer) allow('recover', 'RoleGrant')
-  // An HR officer can also confirm a password link for the only oversight officer, despite not holding that role.
+  // If there is only one oversight officer, no colleague in that role can approve their password reset link. An HR
+  // officer may therefore approve it.
   else if (has('hr-officer')) allow('recover', 'RoleGrant', scopeOf('hr-officer'))
   const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(isOverseer ? {} : {confirmRole: {$in: peerRoles}})}
   allow('read', 'AccountLink', {awaitsSecond: true, ...links})

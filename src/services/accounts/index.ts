@@ -137,7 +137,8 @@ export const accounts: Module = {
       group: 'office',
       order: 6,
       hidden: 'when-empty',
-      // This entry also covers the pages under `/accounts`, for confirmers who have no menu entry for accounts.
+      // Highlight this menu entry on all pages under `/accounts`. Users who approve role assignments visit those pages
+      // but may have no Accounts entry in their menu.
       under: ['/accounts'],
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },

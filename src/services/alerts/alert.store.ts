@@ -88,8 +88,8 @@ export const hasUncheckedRole = async (db: Reader, accountId: string | null): Pr
   (await listAccountsWithUncheckedRole(db)).includes(accountId)
 
 /**
- * Whether the actor can be trusted to verify other users' actions. An account with an unverified role cannot, because
- * it may be a test account, unless it is the head of HR or the chief auditor.
+ * Whether the actor may be relied on to verify other users' actions. An account whose own role nobody has verified is
+ * not trusted, because it might be a test account. The head of HR and the chief auditor are always trusted.
  */
 export const isTrustedVerifier = async (db: Reader, actor: Actor): Promise<boolean> =>
   hasRole(actor, ...initialOverseerRoles) || !(await hasUncheckedRole(db, actor.accountId))

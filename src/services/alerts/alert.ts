@@ -34,8 +34,8 @@ declare module '#core' {
 export const alertsPath = '/alerts'
 
 /**
- * The oversight roles, whose holders act as each other's second person. Even the smallest office has two: the head of
- * HR and the chief auditor.
+ * The roles of the oversight officers, who approve and review each other's sensitive actions. Even the smallest office
+ * has two such officers: the head of HR and the chief auditor.
  */
 export const overseerRoles = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
 

@@ -18,17 +18,20 @@ export const proposerActions = ['read', 'recall', 'record'] as const
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
 
 /**
- * Returns the units whose requests an office handles. The Chief of the Provincial Office heads one unit, but also
- * handles the requests of the whole province.
+ * Returns the units whose approval requests go to the holder of a position. The Chief of the Provincial Office is a
+ * special case, heading one unit but handling the requests of the whole province.
  */
 const listUnitsHandled = (office: Office, units: string[], provinces: string[]): string[] =>
   office === 'head-of-office' ? [...units, ...provinces] : units
 
 /**
- * Defines the permissions on approval requests. A post holder, or someone acting for them, decides the requests from
- * their units; a delegate does so within the limits of the delegation order. A former signer still sees the requests
- * they signed, but not their content. The front office records signatures from paper but never decides. No one signs
- * their own request, but the submitting office may record others' signatures, with the scan as proof.
+ * Defines the permissions on approval requests.
+ * - The holder of a position such as governor, or someone acting in that position, decides the requests from the
+ * position's units. A delegate decides only within the limits of the delegation order.
+ * - A former signer can still see which requests they signed, but not their content.
+ * - The governor's front office enters signatures that were made on paper, but never decides.
+ * - No one signs their own request. The submitting office may enter other people's paper signatures, with a scan as
+ * proof.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return

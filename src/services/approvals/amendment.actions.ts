@@ -1,5 +1,6 @@
-// A document signed on paper is valid even if its records changed before the signature. These actions flag such a
-// document for amendment and record the amendment.
+// The data in Mukda can change between printing a document and signing it on paper. The signed document is still valid,
+// but no longer matches the data. These actions flag such a document as needing an amendment, and record when it has
+// been amended.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockVisibleDecision, requestsToAmend, updateDecision} from './decision.store.ts'
@@ -18,9 +19,10 @@ const withoutHeadings = (differences: string | null | undefined): string =>
   JSON.stringify(readSignedDifferences(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
 
 /**
- * Stores how a request signed on paper differs from the current records, and flags it for amendment if it does. Call
- * this before the decision changes the record.
- * @throws Refusal conflict if the record is gone or the frozen text does not match its hash
+ * Compares a document that was signed on paper with the current data. Any differences are stored, and the approval
+ * request is flagged as needing an amendment. Call this before the approval itself changes the data.
+ * @throws Refusal conflict if the record no longer exists, or the stored copy of the submitted text does not match its
+ * hash
  */
 export async function recordSignedDifferences(
   tx: Tx,

@@ -1,5 +1,5 @@
-// Applies a signature to an approval request, which then moves to the next office, returns to an earlier office, or
-// ends.
+// Applies a signature to an approval request. The request then moves on to the next approver, goes back to an earlier
+// approver, or is closed.
 
 import type {Deps, Mandate, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
@@ -114,7 +114,8 @@ export async function applySignature(
 }
 
 /**
- * Prevents one person from signing for both parties, whichever offices they hold or act for.
+ * For a document between two parties, such as an agreement, checks that the same person does not sign for both, even if
+ * that person holds or acts in both positions.
  * @throws Refusal forbidden
  */
 function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
@@ -126,7 +127,10 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 
 const upcomingSteps = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
 
-/** Creates a new round of steps, starting with the office to which the request is returned. */
+/**
+ * Restarts the approval chain after a request is sent back. New approval steps are created, beginning with the approver
+ * to whom the request was returned.
+ */
 async function restartSteps(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
   await dropPendingSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1

@@ -36,14 +36,18 @@ export type ApprovalRequest = {
   asks?: 'information' | 'orders'
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
   names?: Readonly<Record<string, string>>
-  /** Overrides `ApprovalKind.covers`, for a type in which only some requests need covering sentences. */
+  /**
+   * Overrides `ApprovalKind.covers` for this request. It names the text, such as a draft announcement, that is printed
+   * between a standard opening and closing that ask for approval. Use it if only some requests of a type need that
+   * wrapping.
+   */
   covers?: string
 }
 
 /**
- * Creates a lookup that keeps the names of units and people in a document as they were at submission, because a
- * renaming does not change what is decided. `say` returns the frozen name if there is one, and `usedNames` collects
- * every name returned.
+ * Creates a lookup that keeps the names of people and units as they were when a document was submitted, so that a later
+ * renaming does not count as a change to the document. `say(id, currentName)` returns the name stored at submission, or
+ * else the current name. `usedNames` collects the returned names for storing.
  */
 export function createNameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const usedNames: Record<string, string> = {}
@@ -76,7 +80,10 @@ export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks
 
 export type ApprovalEndState = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
-/** How a request ended. `on` is the day of the signature; `office` is the one that decided, whoever signed for it. */
+/**
+ * The result of an approval request. `on` is the date of the final signature. `office` is the position that decided,
+ * such as governor, even if a deputy signed on its behalf.
+ */
 export type ApprovalResult = {
   decisionId: string
   state: ApprovalEndState
@@ -85,38 +92,46 @@ export type ApprovalResult = {
   words: string | null
   /** The lines under the last signature. */
   signature?: string[]
-  /** The registry's number, if one was typed together with a signature on paper. */
+  /**
+   * The document's number in the correspondence register, if the user entered it while recording a signature made on
+   * paper.
+   */
   letter?: string | null | undefined
 }
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
 /**
- * Masks sealed names in comments. Masking would confirm a guessed name, so `mayRead` is true only for users who may
- * reveal the names.
+ * Masks protected names, such as a complainant's, in approvers' comments. A user could test a guessed name by writing
+ * it and seeing whether it gets masked. `mayRead` is therefore true only for users who are allowed to see the protected
+ * names.
  */
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 
 /** The submitter's choice of route, note and date. Without `proposedOn`, the request is dated today. */
 export type ApprovalRouting = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
 
-/** The definition of one type of approval request, registered under its matter in `Module.approvalKinds`. */
+/**
+ * Defines one type of approval request, such as the annual audit plan. Modules register their types in
+ * `Module.approvalKinds`.
+ */
 export type ApprovalKind = {
   /** The message key of the request type's name. */
   label: string
   /** The permission subject name of the record that the request is about. */
   subject: string
   /**
-   * For a record with several documents: limits the 'recorded from paper' marks shown beside the request to this paper
-   * act.
+   * The key of the action that records this document as signed on paper. Set it if a record has several documents, so
+   * that the request shows only its own 'recorded from paper' notices.
    */
   paperAct?: string
   /** The available approval routes. The first is the default. */
   routes: [RouteTemplate, ...RouteTemplate[]]
   href(subjectId: string): string
   /**
-   * Builds the request from the current record, using the frozen `names`. Returns null if the record does not exist.
-   * With `isCopy`, the document was signed before it was entered, so it must not report the current situation.
+   * Builds the request's document from the record's current data. `names` holds the names of people and units as they
+   * were at submission. `isCopy` means that the document was signed on paper earlier and is only now being entered, so
+   * it must not describe today's situation. Returns null if the record does not exist.
    */
   draw(
     db: Reader,
@@ -130,9 +145,9 @@ export type ApprovalKind = {
    */
   outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
   /**
-   * Lists how the source data has changed since submission, for a record that stores a copy of the submitted data and
-   * whose `draw` result therefore never changes. `on` is the date of the signature. Every reader of the request sees
-   * the result.
+   * Lists the changes to the source data since the request was submitted. Implement it if the record stores a snapshot
+   * of its data: the document built by `draw` then never changes, so comparing texts would find nothing. `on` is the
+   * date of the signature. Everyone who can read the request sees the list.
    */
   drifted?(deps: Deps, db: Reader, request: SubmittedRequest, on: Day): Promise<Message[]>
   /**
@@ -147,11 +162,17 @@ export type ApprovalKind = {
    * @returns the path to redirect to
    */
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
-  /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
+  /**
+   * Returns the earliest date that the request may bear. This is the latest date that its document reports on, such as
+   * the date of its figures.
+   */
   earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
   /** Updates a record that stores the date of its proposal, after that date was corrected. */
   redate?(tx: Tx, subjectId: string, proposedOn: Day): Promise<void>
-  /** Lets whoever may propose the record reword the request. An open request is always frozen. */
+  /**
+   * Checks that the user may submit the record. If this is defined, such users can edit the document's wording, except
+   * while a request is awaiting approval.
+   */
   requireAuthor?: RequireAuthor
   /**
    * If true, the memorandum is from the head of the request's unit. Otherwise it shows the submitter's own position and
@@ -159,8 +180,8 @@ export type ApprovalKind = {
    */
   isFromUnitHead?: boolean
   /**
-   * The name of the text, such as 'ร่างประกาศ' (draft announcement), if the text contains no proposal of its own. Such
-   * a text is printed between covering sentences.
+   * What the submitted text is called, such as 'ร่างประกาศ' (draft announcement). Set it if the text does not itself
+   * ask for approval. The printed memorandum then adds a standard opening and closing that do.
    */
   covers?: string
   /** The classification printed at the top and bottom of every page, such as 'ลับ' (confidential). */
@@ -170,24 +191,36 @@ export type ApprovalKind = {
   /** Returns the request's text without the parts that the user may not see, or null if nothing has to be hidden. */
   redacted?(db: Reader, ability: Ability, subjectId: string, frozen: FrozenText): Promise<DocumentBody | null>
   /**
-   * For a document that may show a sealed name: returns the accounts that may currently open its scans, or 'all' if
-   * this user need not reveal the name first.
+   * Restricts the scans of a document that may show a protected name, such as a complainant's. Returns the IDs of the
+   * accounts that may currently open the scans, or 'all' if no restriction applies to this user.
    */
   scanReaders?(deps: {db: Reader; clock: Deps['clock']}, ability: Ability, subjectId: string): Promise<string[] | 'all'>
-  /** For a record with sealed names, which must stay out of comments and reasons. `help` is the comment field's message key. */
+  /**
+   * Set if the record has protected names, such as a complainant's, that must be masked in approvers' comments and
+   * reasons. `help` is the message key of the comment field's help text.
+   */
   remarks?: {
     help: string
     filter(deps: {db: Reader; keys: Deps['keys']}, ability: Ability, subjectId: string): Promise<RemarkFilter>
   }
-  /** Facts that are printed after the memorandum's opening but are not frozen, because they may be withheld later. */
+  /**
+   * Returns extra details to print after the memorandum's opening. They are loaded on each use instead of being stored
+   * with the request, because they may have to be withheld later.
+   */
   particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
   /** Returns the main points of an open request for English pages. Every reader of the document sees them, so they must disclose nothing more. */
   summarise?(db: Reader, subjectId: string, t: Translate): Promise<Fact[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
-  /** The number of a record that is itself the memorandum. It is printed unless the request has a number of its own. */
+  /**
+   * Returns the record's own document number, if the record itself is the memorandum being approved. That number is
+   * printed unless another was entered for the approval request.
+   */
   memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
-  /** For a kind without `printed`: whether handwritten changes were recorded when the order was numbered. The printed request then says so. */
+  /**
+   * Whether the signer changed the order by hand, as recorded when the order got its number. The printed request then
+   * mentions the changes. Used only by request types that have no `printed` template.
+   */
   isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
   /**
    * Builds the clean copy of the order or letter to be signed, with the given signature lines. It is printed after the
@@ -202,7 +235,9 @@ export type ApprovalKind = {
   ): Promise<DocumentSheet | DocumentSheet[] | null>
   /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
   separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
-  /** The records that the request's record is part of. The signer is warned of their rule results too. */
+  /**
+   * Lists the parent records of the record being approved. The signer is warned about their compliance problems too.
+   */
   parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
   /**
    * Returns a note on any doubt about the request's legal basis. It is shown beside the open request and on its routing
@@ -213,11 +248,17 @@ export type ApprovalKind = {
   warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<DocumentNote[]>
-  /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */
+  /**
+   * For a province-level request, lists the units that it affects. A person whose delegated authority covers all of
+   * these units may sign the request on paper.
+   */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
   /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
   stake?(typing: RecordingContext, subjectId: string): Promise<DocumentInterests>
-  /** Brings the record into the state that follows from the decision. */
+  /**
+   * Updates the record when its approval request ends, for example by marking a plan as approved or returning it to
+   * draft.
+   */
   ended(tx: Tx, subjectId: string, ended: ApprovalResult, deps: Deps): Promise<void>
   /**
    * Undoes `ended` after a signature was wrongly recorded from paper. If this is not implemented, a decided request

@@ -55,7 +55,10 @@ const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'ap
 
 type Step = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount'>
 
-/** Finds the signer among the holders of the office, by the present name or by the name on the day of the signature. */
+/**
+ * Finds the signer among the people who held the approving position. The entered name may be the person's current name
+ * or their name on the date of the signature.
+ */
 async function findSignerByName(
   tx: Tx,
   deps: Deps,
@@ -81,8 +84,9 @@ export async function findRouteForSigner(
 }
 
 /**
- * Returns the signer's capacity and signature lines. If the signer had a recorded mandate, the lines follow that
- * mandate.
+ * Returns the capacity in which the person signed (in their own position, acting or by delegation) and the title lines
+ * printed under the signature. If Mukda has the person's delegation or acting order, the lines are taken from that
+ * order.
  */
 async function buildSignature(tx: Tx, deps: Deps, step: DecisionStepTable, paperSignature: EarlierSignature) {
   const {capacity = 'holder', mandate = null} = (await findSignerByName(tx, deps, step, paperSignature)) ?? {}

@@ -63,7 +63,8 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
   const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
   const head = await loadDocumentHeadNames(deps, tx.db, drawn.unitId, pastDay)
-  // The person who records an earlier approval need not have written its memorandum.
+  // Store the submitter's position and unit only for a new request. A user who enters a document that was already
+  // approved on paper may not be its author.
   const cover = earlier
     ? {}
     : {...(await loadProposerPostAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
@@ -92,7 +93,8 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
   // An approval recorded from paper has no opinion steps, because Mukda does not know who gave opinions.
   const needed = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
   const steps = needed.map((step, at) => {
-    // The submitter may sign for their own party. Only the last signature must come from the other party.
+    // Submitters normally may not sign their own request. On a two-party document such as an agreement, the submitter
+    // may sign for their own side; only the last signature must come from someone else.
     const own = step.kind === 'signature' && at + 1 < needed.length
     const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
     return buildDecisionStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
@@ -243,8 +245,8 @@ export async function replaceOutdatedRequest(
 }
 
 /**
- * Rejects the replacement of a request if its original author could then sign it. The user who replaces a request
- * becomes its submitter, which would lift the author's ban on signing.
+ * Stops a colleague from resubmitting an outdated request if its original author could then approve it. Only the
+ * submitter is barred from signing, and resubmitting would make the colleague the submitter.
  */
 async function assertAuthorCannotSign(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
   for (const step of steps) {

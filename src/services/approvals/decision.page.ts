@@ -56,7 +56,10 @@ export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) 
   label: t(`decision.state.${state}`),
 })
 
-/** Returns the badge of a request that the signer changed by hand or that holds those changes, and otherwise null. */
+/**
+ * Returns the status badge for a document that the signer corrected by hand. Two requests get one: the request that was
+ * signed, and the follow-up request that stores the corrected content. Returns null for any other request.
+ */
 export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): {tone: Tone; label: string} | null {
   const isSuperseded = isSupersededBySigner(request)
   if (!getSignedRequestId(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
@@ -73,8 +76,8 @@ function signerChangesNotice(decision: VisibleDecision, t: Translate) {
 }
 
 /**
- * Returns only the tables of a request that holds the signer's handwritten corrections, because no one submitted or
- * signed the surrounding sentences.
+ * Returns only the tables of a request that was created to store a signer's handwritten corrections. Its other text is
+ * omitted, because nobody submitted or signed that text.
  */
 function correctedFacts(decision: VisibleDecision) {
   return {opening: '', blocks: parseDecisionContent(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
@@ -88,8 +91,8 @@ type Route = {
 }
 
 /**
- * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
- * may read the request.
+ * Builds the display rows for a request's approval steps. `able` lists the people who may sign the current step.
+ * Signers' comments are shown only to users who may read the request's content.
  */
 function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Translate) {
   return steps
@@ -225,7 +228,8 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
       ),
     // Preserves the user's text when the form that it was entered in is no longer shown.
     typed: formState.refused && !sign ? (readEnteredComment(formState.values) ?? null) : null,
-    // The link names only the list, because the URL of a request may itself be secret.
+    // The message for the LINE chat app links to the list of requests, because even the URL of a single request may be
+    // confidential.
     line: may.recall || may.record ? lineMessagePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
     correctDate: may.recall ? `${path}/date` : null,

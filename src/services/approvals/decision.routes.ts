@@ -144,8 +144,8 @@ function loadListRows(
 }
 
 /**
- * Signs each request in a transaction of its own, so that one that was changed or decided meanwhile does not stop the
- * others. The form counts as submitted once.
+ * Signs several approval requests, each in its own transaction, so that one request that has since changed does not
+ * block the others. The check against double submission applies to the batch as a whole.
  */
 async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message> {
   const {caller} = ctx.state

@@ -38,7 +38,10 @@ export const selectReadableDecisionIds = (db: Reader, ability: Ability) =>
     .select('decision.id')
     .where((where) => where.or([isOpenedTo(db, ability), ownRequestsCondition(db, ability)]))
 
-/** Whether the reader may read or follow the request whose id is in this column. */
+/**
+ * An SQL condition that the user may read, or at least see the progress of, the approval request whose ID is in the
+ * given column.
+ */
 const isKnown = (db: Reader, ability: Ability, column: string) =>
   sql<boolean>`(${sql.ref(column)} in ${selectReadableDecisionIds(db, ability)}
     or ${sql.ref(column)} in ${stepsAllowed(db, ability, ['follow'])})`
@@ -142,8 +145,9 @@ export const listRecordDecisions = (db: Reader, subject: string, subjectId: stri
     .execute()
 
 /**
- * Creates a `DocumentTemplate.unkept` query, which lists the records whose request of this matter was approved or noted
- * but has no archived document. The template must have the same name as the matter.
+ * Creates the query that finds approved or noted records whose document has not been archived, for use as
+ * `DocumentTemplate.unkept`. `matter` is the type of approval request, and must also be the name of the document
+ * template.
  */
 export const unarchivedApprovalsQuery =
   (matter: string) =>
@@ -192,7 +196,10 @@ export const dropPendingSteps = (db: Writer, decisionId: string) =>
     .where('state', 'in', ['coming', 'current'])
     .execute()
 
-/** Removes the rounds that began after this step was signed. */
+/**
+ * Deletes the approval steps of all rounds after this step's round. A new round starts each time a request is sent back
+ * to an earlier approver.
+ */
 export const deleteLaterRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
   db.deleteFrom('decisionStep').where('decisionId', '=', decisionId).where('round', '>', round).execute()
 
@@ -229,8 +236,8 @@ export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<str
 }
 
 /**
- * Lists the ids of the other requests that share a folder's scan with this request. They are recognised by a file with
- * the same hash and storage time.
+ * Lists the IDs of the other approval requests that were signed in the same batch and scanned into one file with this
+ * request. Each has its own copy of the scan, recognised by an identical hash and storage time.
  */
 export async function listRequestsSharingScan(db: Reader, id: string, fileId?: string): Promise<string[]> {
   const rows = await db

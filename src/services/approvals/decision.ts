@@ -13,8 +13,8 @@ export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
 export const signatureFolderPath = `${decisionsPath}/folder`
 
 /**
- * The maximum number of requests in one signature folder. Each request stores a copy of the scan, and all are recorded
- * in one transaction.
+ * The maximum number of approval requests that can be signed on paper as one batch (a signature folder). The limit
+ * exists because each request stores its own copy of the scan, all in one transaction.
  */
 export const maxRequestsInFolder = 20
 
@@ -120,10 +120,16 @@ export function currentRound<S extends Pick<DecisionStepTable, 'place' | 'round'
   return [...latest.values()].sort((a, b) => a.place - b.place)
 }
 
-/** Reads the names and other texts that a request froze beside its document. */
+/**
+ * Parses the JSON snapshot that is stored with an approval request: the names of people and units, and some other
+ * texts, as they were at submission.
+ */
 export const readFrozenNames = frozenJsonReader('frozen names', z.record(z.string(), z.string()))
 
-/** Reads how the records differed from a document when its signature was recorded. */
+/**
+ * Parses the stored list of differences between a document signed on paper and Mukda's data at the time when the
+ * signature was entered.
+ */
 export const readSignedDifferences = frozenJsonReader(
   'signed differences',
   z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),

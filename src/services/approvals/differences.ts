@@ -30,7 +30,10 @@ function labelledRows(block: DocumentBlock): string[] {
   )
 }
 
-/** Returns a message for each line. The value `text` is compared; a table row also has `labelled`, which is shown. */
+/**
+ * Builds a message for each added or removed line of a document. The message's `text` value is used for comparisons.
+ * For a table row, a `labelled` value with the column headings is added for display.
+ */
 function quotedLines(
   key: string,
   lines: Iterable<string>,

@@ -42,8 +42,9 @@ const fields = {
 const signerGroupKey = ({office, unitId}: DecisionStepTable): string => (office === 'unit-head' ? unitId : office)
 
 /**
- * Returns a request's checkbox value. It includes the version, so that a request that has advanced is not signed at a
- * step the user did not see.
+ * Returns the value of a request's checkbox in the batch signing form. The value includes the request's version. If the
+ * request moves on to another approver before the form is submitted, the signature is then not recorded for the wrong
+ * approver.
  */
 const checkboxValue = ({id, version}: VisibleDecision): string => `${id}.${version}`
 
@@ -123,8 +124,8 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
 }
 
 /**
- * Builds the notice of the folder's outdated requests. It lists only their titles, because the front office may not
- * read more.
+ * Builds a warning that lists the requests in a signing batch whose data has changed since submission. Only titles are
+ * shown, because the governor's front office may not read the requests' content.
  */
 async function folderDifferences(ctx: Ctx, deps: Deps, papers: FolderRequest[]) {
   const t = translatorFor(ctx)

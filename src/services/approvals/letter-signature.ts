@@ -7,7 +7,10 @@ import {listEligibleSigners} from './paper-signers.ts'
 import {blankNameLine, formatOfficePosition, signatureLines} from './signature.ts'
 import {pickLikelySigner} from './signers.ts'
 
-/** `unitId` is the province. A letter without a `matter` is covered only by a delegation of all matters. */
+/**
+ * The details of a letter that determine who may sign it. `unitId` is the province, and `matter` the document type.
+ * Without a document type, a delegate may sign only if their delegation covers all types.
+ */
 type Letter = {unitId: string; day: Day; matter?: string}
 
 type SignerDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
@@ -15,7 +18,10 @@ type SignerDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 const listLetterSigners = (deps: SignerDeps, db: Reader, office: Office, {unitId, day}: Letter) =>
   listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
 
-/** Returns the name and signature of an office's holder to whom the governor has delegated the letter, or null. */
+/**
+ * Finds a person in the position `office` to whom the governor has delegated the signing of this letter. Returns that
+ * person's name and signature block, or null.
+ */
 export async function delegatedSignature(deps: Deps, db: Reader, office: Office, letter: Letter) {
   const {unitId, day, matter = ''} = letter
   for (const holder of await listLetterSigners(deps, db, office, letter)) {
@@ -44,7 +50,10 @@ export async function letterSignature(deps: Deps, db: Reader, letter: Letter) {
   return {signerName: name, signature: signatureLines(name, 'governor', signer.mandate, names)}
 }
 
-/** Returns the post of a signer of whom only the name was stored. It is empty if the signer held none of the offices. */
+/**
+ * Returns the job title to print under a signature for which only the signer's name was stored. The name is looked up
+ * among the holders of the positions in `offices`. The result is empty if there is no match.
+ */
 export async function signerPostLines(deps: SignerDeps, db: Reader, name: string, offices: Office[], letter: Letter) {
   for (const office of new Set(offices))
     for (const holder of await listLetterSigners(deps, db, office, letter)) {

@@ -36,7 +36,7 @@ export async function readMemorandumNumber(deps: Deps, db: Reader, decision: Dec
   return {...owner, datedOn, letter: original?.letter ?? null, version: original?.version ?? 0}
 }
 
-/** A `letter` of null removes the number. */
+/** A change to a memorandum's registry number. `letter` is the new number, or null to remove the number. */
 type NumberChange = {letter: string | null; reason: string | null}
 
 async function saveNumber(
@@ -48,8 +48,8 @@ async function saveNumber(
 ) {
   const {id, unitId, proposedOn} = decision
   const before = await findSignedOriginal(tx.db, ownerId)
-  // A number stored under the request needs a date, because duplicates are checked per year. An archived edition has
-  // its own date.
+  // Registry numbers must be unique within a year, so each needs a date. A number attached to the approval request uses
+  // the request's date. A number attached to an archived document keeps that document's date.
   const signedOn = ownerId === id ? proposedOn : (before?.signedOn ?? null)
   const changes = {numbered: {letter, signedOn: letter && signedOn}, signerChanges: before?.signerChanges, reason}
   await saveSignedOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)
@@ -65,7 +65,10 @@ export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, inp
   await saveNumber(tx, deps, decision, ownerId, {...input, reason})
 }
 
-/** Stores the number of an open request under the request's corrected date. */
+/**
+ * Updates the date stored with a memorandum's registry number, after the date of its pending approval request was
+ * corrected.
+ */
 export async function redateMemorandumNumber(
   tx: Tx,
   deps: Deps,

@@ -1,4 +1,5 @@
-// Describes an office's signing authority for the checks on signatures recorded from paper.
+// Determines who was authorised to sign a document. This is checked when a user enters a signature that was made on
+// paper.
 
 import {anyTable, type Office, type TableName} from '#core'
 import type {
@@ -14,7 +15,10 @@ import {loadApprovalKind} from './decision.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import type {ConcernedUnits} from './signing-authority.ts'
 
-/** `matter`, `amount` and `concernedUnits` decide which delegations count. */
+/**
+ * Describes a document whose authorised signers are wanted. A delegate counts as authorised only if the delegation
+ * covers the document type (`matter`), the `amount` and the `concernedUnits`.
+ */
 type AuthorityQuery = {
   offices: readonly Office[]
   unitId: string | null
@@ -65,8 +69,9 @@ export const documentWithAttachments = (document: DocumentBody) =>
   toDocumentView({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
 
 /**
- * Creates the `power` function of a paper act that records an approval. The authorised signers are the final approvers
- * of any of the matter's routes.
+ * Creates the function that determines who may sign an approval on paper for the document type `matter`. The authorised
+ * signers are the final approvers of any of that type's approval routes. Use the result as the `power` option of an
+ * on-paper handler.
  */
 export const createApprovalAuthority =
   (matter: string) =>
@@ -86,16 +91,18 @@ export const createApprovalAuthority =
   }
 
 /**
- * The `stake` of a document that relieves a unit of a duty. Only the governor's front office may record such a document
- * without a second person.
+ * Assesses the conflict of interest when a user enters a signed document that releases a unit from a duty. Every user
+ * counts as interested, so that a second person must verify the entry, unless the user works only in the governor's
+ * front office.
  */
 export const dutyReliefStake = async ({actor: {grants}}: RecordingContext): Promise<DocumentInterests> => ({
   isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
 })
 
 /**
- * The `stake` of a plan that binds the unit which records it. The unit has an interest in an amendment, and also in
- * recording the first approval again after withdrawing it.
+ * Assesses the conflict of interest when a unit enters the paper approval of its own plan. The first approval raises
+ * none. An amendment does, because it could reduce the unit's duties. So does entering an approval again after
+ * withdrawing one, which could have the same effect.
  */
 export const planAmendmentStake = async (
   typing: RecordingContext,

@@ -32,7 +32,10 @@ export async function loadLetterhead(
   return head || (on ? loadLetterhead({modules}, db, unitId) : '')
 }
 
-/** The office and unit names in a document's head. They are frozen together with the names in its text. */
+/**
+ * Loads the office and unit names for a document's letterhead. They are stored with the approval request, so that a
+ * later renaming does not alter the document.
+ */
 export const loadDocumentHeadNames = async (
   deps: Pick<Deps, 'modules' | 'clock'>,
   db: Reader,

@@ -54,8 +54,8 @@ type SignedPrintout = {
   registration?: OriginalRegistration
   inFolder?: true
   /**
-   * For a request created by the same form: the record under which a second person verifies the scan, and the facts
-   * shown to that person.
+   * Set if one form both creates the request and enters its paper signatures. A second person later compares the entry
+   * with the scan: `about` is the record to which that check belongs, and `facts` are the values to compare.
    */
   comparison?: Pick<DocumentInterests, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
@@ -180,8 +180,8 @@ async function validateSignatures(
   const needsScan = (step: DecisionStepTable) =>
     !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === unlistedSignerOption
   const isOwn = isOwnMatter(tx.actor, stake)
-  // A request in which the user has an interest cannot be recorded in a folder, because the second person who verifies
-  // it would see the whole folder's scan.
+  // If the user has a personal interest in a request, its signature cannot be entered as part of a batch. A second
+  // person must verify it against the scan, and a batch's scan would also show that person all the other documents.
   if (isOwn && printout.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
   if (!scan && (isOwn || stake.alert || signed.some(needsScan)))
     problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
@@ -234,7 +234,8 @@ async function storeScan(
   inFolder = false,
 ) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
-  // The copies of a folder's scan are recognised by their hash, which encryption would change.
+  // A scan shared by a batch of requests is not encrypted to protect names. Its copies are found by their identical
+  // hash, and encryption would give each a different hash.
   const mayShowSealedName = !inFolder && (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
   const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
   await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})

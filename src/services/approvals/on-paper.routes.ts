@@ -30,8 +30,8 @@ import type {DecisionStepTable} from './tables.ts'
 const requestPathPattern = decisionPath(':id')
 
 /**
- * Returns a function that gives a step's form field names. Later steps have their number in the name; the current step
- * does not.
+ * Returns a function that builds the form field names for one approver's signature. The current approver uses plain
+ * names such as `outcome`. Later approvers get their step number as a suffix, such as `outcome-2`.
  */
 const stepFieldNamer = (stops: readonly RecordableStep[], step: DecisionStepTable) => (part: string) =>
   step.place === stops[0]?.step.place ? part : rowField(part, step.place)
@@ -97,8 +97,8 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const page = await guarded.model(record, shown, ctx)
       if (!record.allowed) return page
       const notice = await buildRequestDifferencesNotice(deps, ctx.state.caller.ability, record.decision, t)
-      // The update button is hidden, because the user already has a signed document, which could no longer be recorded
-      // after an update.
+      // Hide the button that replaces an outdated request with a new one. The user is here to enter a signature on the
+      // old printout, which would be impossible once the request was replaced.
       const differences = notice && {...notice, update: null}
       return {
         ...page,

@@ -16,9 +16,9 @@ import {createObjectCache} from '#lib'
 declare module '#core' {
   interface RecordKind {
     /**
-     * Returns a condition on the `decision` table for the requests whose record the user may submit, or null if there
-     * are none. Use it instead of `proposerActions` when a request's matter and unit do not determine who may submit
-     * it.
+     * Returns an SQL condition on the `decision` table that selects the approval requests for records that the user may
+     * submit, or null if there are none. Use it instead of granting `approvalSubmitterPermissions` when the document
+     * type and unit alone do not determine who may submit.
      */
     ownRequests?(db: Reader, ability: Ability): Expression<SqlBool> | null
   }
@@ -29,8 +29,8 @@ export const authoredRequestsCondition = (ability: Ability) => visible(ability, 
 const cached = createObjectCache<Ability, SqlCondition>(3)
 
 /**
- * Builds the SQL condition on `decision` for the requests of the user's office. Passing the `subjects` that occur makes
- * the condition shorter.
+ * Builds the SQL condition on the `decision` table that selects the approval requests of the user's office. `subjects`
+ * optionally limits it to certain record types, which keeps the SQL short.
  */
 export function ownRequestsCondition(db: Reader, ability: Ability, subjects?: readonly string[]): SqlCondition {
   const kinds = [...recordKinds({modules: listAbilityModules(ability)})].filter(

@@ -75,8 +75,8 @@ export const paperSignatureFields = {
 }
 
 /**
- * A step whose signature can be recorded now. `able` lists everyone who could sign it since the request reached its
- * current step.
+ * An approval step whose paper signature the user can enter now. `able` lists everyone who was authorised to sign that
+ * step at any time since the request reached its current approver.
  */
 export type RecordableStep = {step: DecisionStepTable; able: EligibleSigner[]}
 

@@ -22,7 +22,8 @@ export const requestSignedAct: PaperAct = {
   subject: 'Decision',
   labelOf: async ({db, modules}, id) =>
     (await loadApprovalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
-  // The front office also reads these titles, so those of confidential modules are omitted.
+  // Omit the title if the request belongs to a confidential module, because the governor's front office also sees these
+  // titles.
   async titleOf({db, modules}, {subjectId}) {
     const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
     return modules.some(({discreet, approvalKinds: kinds}) => discreet && kinds?.[matter]) ? undefined : title
@@ -56,7 +57,8 @@ export function buildStepAuthority(
 }
 
 /**
- * The signer of a step and the interests in its request. A `signer` with an id was chosen from the office's holders.
+ * Who signed an approval step, and who has a personal interest in the request (`stake`). `signer` has an `id` if the
+ * person was picked from the list of authorised signers rather than typed in.
  */
 type SignatureDetails = {signer: {name: string} | AuthorisedSigner; stake: DocumentInterests; field?: string}
 

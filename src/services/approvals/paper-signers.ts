@@ -70,7 +70,10 @@ export async function listEligibleSignersSinceArrival(
   return addRegisteredHolders(deps, db, signed, {from: step.sinceOn ?? today, to: today}, accounts)
 }
 
-/** Adds the units that the request concerns to a deciding step, if the kind of request names them. */
+/**
+ * Adds the IDs of the units that a request affects to its final approval step, if the request type provides them. A
+ * delegate for all of those units may then sign.
+ */
 async function withConcernedUnits<S extends SignableStep>({modules}: HoldersDeps, db: Reader, step: S): Promise<S> {
   if (!step.decisionId || step.kind === 'opinion') return step
   const kind = (await loadApprovalKinds(modules)).get(step.matter)

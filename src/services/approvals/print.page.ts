@@ -77,11 +77,11 @@ export function requestPrintPage({
     covers: frozen?.covers ?? null,
     isChangedBySigner,
     warnings,
-    // A request signed on paper gets a different heading, because only the scan shows which warnings the signer
-    // actually saw.
+    // Use a different heading for the warnings if the request was signed on paper. Mukda knows only the warnings at the
+    // time when the signature was entered, which may differ from those on the printout that the signer saw.
     warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',
-    // A request decided without a snapshot is reprinted in its original layout: no subject on the slip and no line
-    // after a quoted draft.
+    // Requests decided in earlier releases have no stored snapshot and are reprinted in the layout of that time. That
+    // layout has no subject line on the signature slip, and no line after a quoted draft.
     hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
     slip: route.map((step) => buildSlipEntry(step, names, signers.get(step.id))),
     reference: {

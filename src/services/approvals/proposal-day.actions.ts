@@ -22,7 +22,8 @@ export async function correctProposalDay(tx: Tx, deps: Deps, id: string, input: 
   const proposedOn = resolveProposalDate(tx, input)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   await assertProposableOn(tx, kind, decision.subjectId, proposedOn)
-  // The new date becomes the arrival date of the first office, and of any skipped offices before it.
+  // The corrected submission date is also the date on which the request reached its first approver. Update that
+  // approval step and any skipped steps before it.
   for (const step of await listDecisionSteps(tx.db, id)) {
     if (step.signedOn && step.signedOn < proposedOn)
       throw invalidField('proposedOn', 'decision.date.afterSignature', {day: step.signedOn})

@@ -13,8 +13,8 @@ export function resolveProposalDate({today}: Tx, {proposedOn}: Pick<ApprovalRout
 }
 
 /**
- * Checks that a submission date is not before the answer to the record's previous request, or before the dates that the
- * document reports on.
+ * Checks a backdated submission date. It must not be earlier than the decision on the record's previous approval
+ * request, nor earlier than the latest date that the document reports on.
  * @throws Refusal invalid at `field`
  */
 export async function assertProposableOn(
@@ -25,7 +25,8 @@ export async function assertProposableOn(
   field = 'proposedOn',
 ) {
   if (day === tx.today) return
-  // Recalled requests are ignored, because a recall is dated when it is entered. Only a signed answer limits the date.
+  // Only a signed decision sets the earliest allowed date. Recalled requests are ignored, because a recall carries the
+  // date of its entry in Mukda, which may be later than the real event.
   const answered = (await listRecordDecisions(tx.db, kind.subject, subjectId)).find(
     ({state, closedOn}) => closedOn && state !== 'recalled',
   )

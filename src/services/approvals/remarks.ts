@@ -1,4 +1,4 @@
-// Keeps sealed names out of the comments and reasons that are typed on a request.
+// Masks protected names, such as a complainant's, in the comments and reasons that users enter on an approval request.
 import type {Ability, Deps, Reader, Translate, Tx} from '#core'
 import {redactionMark} from '#thai'
 import {listDecisionSteps} from './decision.store.ts'
@@ -8,16 +8,17 @@ import type {DecisionTable} from './tables.ts'
 type Source = Pick<Deps, 'keys' | 'modules'> & {db: Reader}
 
 /**
- * Loads the filter that masks sealed names in a request's comments. Returns undefined if the request type has no sealed
- * names.
+ * Loads the filter that masks protected names, such as a complainant's, in the comments on an approval request. Returns
+ * undefined if this type of request has no protected names.
  */
 export async function loadRemarkFilter(source: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
   return (await loadApprovalKinds(source.modules)).get(matter)?.remarks?.filter(source, ability, subjectId)
 }
 
 /**
- * Masks sealed names in a reason before it enters the audit trail. If the user may not reveal the names, the whole
- * reason is hidden, because reading the masked text in the trail would confirm a guessed name.
+ * Masks protected names, such as a complainant's, in a reason before it is written to the audit trail. If the user may
+ * not see those names, the whole reason is hidden. Otherwise the user could type a guessed name and check in the trail
+ * whether it was masked.
  */
 export async function maskRequestReason(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<string> {
   const filter = await loadRemarkFilter({...deps, db: tx.db}, tx.ability, decision)

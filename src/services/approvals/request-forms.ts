@@ -49,7 +49,7 @@ export const createRequestForms = (router: Routes, deps: Deps) =>
 
 export type RequestForms = ReturnType<typeof createRequestForms>
 
-/** `allowed`: the reader may use the form now. */
+/** An approval request loaded for a form. `allowed` is true if the user may use that form now. */
 type Guarded = {decision: VisibleDecision; allowed: boolean}
 
 /**
@@ -74,8 +74,8 @@ export async function loadDecisionFromPath(ctx: Ctx, deps: Deps): Promise<Visibl
 }
 
 /**
- * Loads the request in the URL or, if that request only holds the signer's corrections, the original request that has
- * the memorandum.
+ * Loads the approval request that has the signed memorandum. This is normally the request in the URL. If that request
+ * was created only to store the signer's handwritten corrections, the original request is loaded instead.
  */
 export async function loadMemorandumRequest(ctx: Ctx, deps: Deps): Promise<VisibleDecision> {
   const decision = await loadDecisionFromPath(ctx, deps)

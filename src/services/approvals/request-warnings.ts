@@ -55,7 +55,10 @@ export async function buildRequestDifferencesNotice(
   return differencesNotice(found, {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version}, t)
 }
 
-/** Returns the rule results of an open request's record and of its parents, and the doubt about its legal basis. */
+/**
+ * Loads the warnings for the signer of a pending approval request: compliance problems of the record and its parent
+ * records, and any note that the legal basis is uncertain.
+ */
 export async function loadCurrentSignerWarnings(
   deps: Deps,
   caller: Caller,
@@ -73,7 +76,10 @@ export async function loadCurrentSignerWarnings(
   return {results, doubt: await kind.doubt?.(deps.db, id, translator(options.lang))}
 }
 
-/** Returns all warnings of a request for one reader. A request that has ended can only have differences. */
+/**
+ * Loads all warnings about an approval request that the user may see. For a closed request, the only possible warning
+ * is that the signed document differs from the data in Mukda.
+ */
 export const requestWarnings = async (deps: Deps, caller: Caller, decision: VisibleDecision, lang: Lang) => ({
   ...(await loadCurrentSignerWarnings(deps, caller, decision, {lang})),
   differences: await buildRequestDifferencesNotice(deps, caller.ability, decision, translator(lang)),

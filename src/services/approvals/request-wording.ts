@@ -6,7 +6,9 @@ import type {ApprovalKind, ApprovalRequest} from './approval-request.ts'
 import {findOpenDecision} from './decision.store.ts'
 import {loadApprovalKinds} from './decision.ts'
 
-/** The name under which the wording editor knows the requests of a matter. */
+/**
+ * Returns the document name that identifies a type of approval request (`matter`) in the editor for document wording.
+ */
 export const requestDocumentName = (matter: string): string => `${matter}-request`
 
 /**
@@ -39,7 +41,8 @@ export async function editableRequests({modules}: Pick<Deps, 'modules'>): Promis
       async draft(_, db, subjectId) {
         const drawn = await kind.draw(db, subjectId)
         if (!drawn) return null
-        // `names` also freezes other values, under keys that are not ids.
+        // Besides names keyed by record ID, `names` holds other values stored at submission. Keep only the entries
+        // whose key is an ID.
         const names = Object.entries(drawn.names ?? {}).flatMap(([key, name]) => (idPattern.test(key) ? name : []))
         return {title: drawn.title, wording: drawn.wording, names, takesUrgency: true}
       },

@@ -1,4 +1,4 @@
-// Finds the forms that resolve a compliance result which depends on a signature.
+// Finds the form in which a user can fix a failed compliance check whose cause is a missing or wrongly dated signature.
 import {can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'

@@ -5,9 +5,9 @@ import {listUnresolvedRequestsByAuthor} from './inbox.store.ts'
 import {isSecretRequest} from './secret-request.ts'
 
 /**
- * Lists a departing official's unresolved approval requests for the handover. A request belongs to the office and so
- * passes with the role; a confidential request passes with its case and is not listed. The submitter stays on record,
- * because they must never sign the request.
+ * Lists a departing official's unfinished approval requests for the handover. They need no reassignment, because
+ * whoever takes over the role can handle them. Confidential requests are not listed, since they are handed over with
+ * their case. The original submitter stays recorded, so that this person can never approve the request.
  */
 const request: ResponsibilityKind = {
   label: 'decision.handover',

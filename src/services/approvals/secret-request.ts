@@ -44,7 +44,10 @@ export async function redactRequestForUser(
   return decides ? decision : {...decision, content: JSON.stringify(document)}
 }
 
-/** Whether a request's scans may show a sealed name that this reader has not revealed. A reveal expires, so it needs a clock. */
+/**
+ * Whether a request's scans must be hidden because they may show a protected name, such as a complainant's, that this
+ * user has not unlocked. Unlocking a name lasts only for a limited time, so the check needs a clock.
+ */
 async function needsReveal({db, modules, clock}: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
   const kind = (await loadApprovalKinds(modules)).get(matter)
   if (!kind?.scanReaders) return false
@@ -57,8 +60,8 @@ async function needsReveal({db, modules, clock}: Source, ability: Ability, {matt
 }
 
 /**
- * Whether a request's scans are hidden from the user. A folder's scan shows all requests in the folder, so access to
- * just one of them is not enough.
+ * Whether an approval request's scans are hidden from the user. If several requests were signed and scanned as one
+ * batch, the scan shows them all, so access to this request alone is not enough.
  */
 export async function areRequestScansHidden(
   deps: Source,

@@ -71,7 +71,8 @@ export async function withdrawStepSignature(
 
 async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const {id, matter, subject, subjectId, closedOn} = decision
-  // An approval with a paper entry on the record must be withdrawn through that entry, which would otherwise remain.
+  // If the approval was entered on the record's own page as already signed on paper, it must be withdrawn there.
+  // Withdrawing it here would leave that entry on the record.
   if ((await listPaperEntries(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
     throw conflict('decision.earlier.onRecord')
   const {reopen} = await loadApprovalKind(deps.modules, matter)

@@ -47,8 +47,8 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
     const asThen = await Array.fromAsync(able, (each) => withNameAsOf(deps, tx.db, each, recordedDay))
     return [...able, ...asThen].some(({name}) => name === step.signedByName)
   }
-  // The new date is checked only for a signer who was authorised on the old date, because a manually entered signer
-  // matches no holder on any date.
+  // Check that the signer was also authorised on the new date, but only if Mukda knew them as authorised on the old
+  // date. A signer whose name was typed in by hand would fail this check on every date.
   if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
     throw invalidField('signedOn', 'decision.problem.notEntitledThen')
   await updateDecisionStep(tx.db, step.id, {signedOn})

@@ -29,7 +29,10 @@ export async function registerApprovedOriginal(
   if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
 }
 
-/** Whether the signer changed the request's document by hand. The changes of a later request's edition do not count. */
+/**
+ * Whether the signer made handwritten changes to this request's document. Changes to a later version of the document,
+ * approved through a later request, do not count.
+ */
 export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
   const {id, state, matter, subject, subjectId} = decision
   if (!isIssuedState(state)) return isSupersededBySigner(decision)
@@ -44,8 +47,9 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
 }
 
 /**
- * Lists the links to the signed scans of an archived edition. They come from the last request before the edition or,
- * for an edition that was generated retrospectively, from the last approved request.
+ * Lists the URLs of the signed scans for an archived version of a document. The scans belong to the last approval
+ * request before that version was archived. If the version was archived retrospectively, they belong to the last
+ * approved request.
  */
 export const signedScans: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
   const [matter, kind] =

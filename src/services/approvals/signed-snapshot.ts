@@ -28,7 +28,10 @@ function withoutSecretText(warning: SignerWarnings['results'][number]): SignerWa
   return isSecret ? {isSecret, text: '', ...(result && {result: {...result, textWithoutValues: ''}})} : warning
 }
 
-/** Returns the request's `names` with a snapshot of this moment. Call it before the decision changes the record. */
+/**
+ * Takes a snapshot of the current document appearance and signer warnings. Returns the new JSON for the request's
+ * `names` column, in which the snapshot is stored. Call it before the decision changes the record.
+ */
 export async function namesWithSnapshot(
   tx: Tx,
   deps: Deps,
@@ -44,8 +47,8 @@ export async function namesWithSnapshot(
     appearance: await readAppearance(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
   }
-  // If a request with the signer's corrections is reopened and signed on screen, it becomes a signed memorandum itself
-  // and no longer refers to the original request.
+  // `signedRequestId` marks a request that only stores handwritten corrections, and points to the request that was
+  // really signed. If this request is now signed on screen, it has its own signature, so the pointer is removed.
   const names = {...parseFrozenNames(decision), ...(!onPaper && {signedRequestId: undefined})}
   return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }

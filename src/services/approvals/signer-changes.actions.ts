@@ -1,4 +1,5 @@
-// Moves an approval on paper to a new request, after the record was corrected to what the signer wrote by hand.
+// Handles a document that the signer corrected by hand when approving it on paper. The original approval request is set
+// aside, the record is edited to match, and the signature is copied to a new request.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {readSignatureLines} from '#services/documents'
@@ -52,8 +53,9 @@ async function toPaperSignatureInput(
 }
 
 /**
- * The input for copying a withdrawn approval to a new request. `scan` replaces the withdrawn approval's scans. `facts`
- * are shown to the second person, who may have no access to the draft.
+ * The input for copying a withdrawn paper approval to a new request. `scan`, if given, is used instead of the old
+ * scans. `facts` are the values that a second person compares with the scan; they are passed in because that person may
+ * have no access to the draft.
  */
 type Repetition = {
   withdrawnId: string

@@ -1,5 +1,6 @@
-// When a signer changes facts by hand, the signed request keeps the memorandum and a later request holds the corrected
-// facts. Both are marked in their frozen `names`.
+// A signer may correct a document by hand while signing it on paper. Mukda then has two approval requests: the
+// original, with the memorandum as printed, and a new one with the corrected data. They are recognised by keys in their
+// `names` JSON column: `supersededOn` on the original, and `signedRequestId` on the new request.
 import {parseFrozenNames} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -9,6 +10,9 @@ export type SignerChangeMarkers = Pick<DecisionTable, 'state' | 'names'>
 export const isSupersededBySigner = (request: SignerChangeMarkers): boolean =>
   request.state === 'recalled' && parseFrozenNames(request)?.supersededOn !== undefined
 
-/** For a request that only holds corrected facts, returns the id of the request whose memorandum was signed. */
+/**
+ * If this approval request was created to store a signer's handwritten corrections, returns the ID of the original
+ * request that was printed and signed. Otherwise returns undefined.
+ */
 export const getSignedRequestId = (request: SignerChangeMarkers): string | undefined =>
   request.state === 'approved' || isSupersededBySigner(request) ? parseFrozenNames(request)?.signedRequestId : undefined

@@ -48,7 +48,10 @@ export function pickLikelySigner(candidates: readonly EligibleSigner[]): Eligibl
   return likely.length === 1 ? likely[0] : undefined
 }
 
-/** The name to print above an office's post. Null if it is not known, or somebody acts in the holder's place that day. */
+/**
+ * Finds the name of the person who holds a position such as governor, for printing in a signature block. Returns null
+ * if the holder is unknown, or if someone else is acting in the position on that date.
+ */
 export async function findOfficeHolderName(
   deps: Deps,
   db: Reader,

@@ -16,7 +16,10 @@ export type AuthorisedApprover = {
   name: string
   capacity: SigningCapacity
   mandate: Mandate | null
-  /** The mandate covers the units that the document concerns, but not the unit that owns the request. */
+  /**
+   * Set if the person may sign only because their delegated authority covers the units that the document affects. It
+   * does not cover the unit that the request belongs to.
+   */
   isByConcernedUnits?: true
 }
 
@@ -26,7 +29,10 @@ type AuthorityDeps = Pick<Deps, 'abilityOf'>
 export type SignableStep = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'> &
   Partial<Pick<DecisionStepTable, 'decisionId' | 'kind'>> & {concernedUnits?: ConcernedUnits | undefined}
 
-/** The units that a document of the province concerns. With 'any', a mandate for any agency of the province counts. */
+/**
+ * The IDs of the units that a province-level document affects, which a delegate's authority must cover. With 'any',
+ * authority for any one agency of the province is enough.
+ */
 export type ConcernedUnits = readonly string[] | 'any'
 
 /**

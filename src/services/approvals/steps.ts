@@ -48,8 +48,9 @@ export const buildDecisionStep = (
 })
 
 /**
- * Whether anyone could sign the step on its arrival date or can sign it today. Checking both prevents skipping an
- * office by backdating the request.
+ * Whether anyone is authorised to sign this approval step, either today or on the date when the request reached it. An
+ * opinion step without a signer is skipped, so checking today too stops a submitter from bypassing a reviewer by
+ * backdating the request.
  */
 export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arrivedOn: Day): Promise<boolean> {
   for (const day of new Set([tx.today, arrivedOn]))

@@ -11,8 +11,8 @@ import {buildApprovalRequest} from './request-wording.ts'
 import {buildDecisionEvent} from './steps.ts'
 
 /**
- * The paper entry of a text copied from a signed document. `decisionId` identifies its approval, in case a later
- * request was unsuccessful.
+ * The entry which records that a document was signed on paper and its text typed into Mukda afterwards. `decisionId`
+ * identifies the matching approval request, which may not be the latest one if a later request failed.
  */
 type TranscriptionEntry = PaperRecordTable & {decisionId?: string | null}
 
@@ -25,8 +25,9 @@ export type TextCorrection = {
     lockForUpdate(tx: Tx, id: string, action: 'propose', version: null): Promise<unknown>
   }
   /**
-   * Finds the paper entry of the record's current text, if that text came from paper.
-   * @throws Refusal conflict in every case in which the entry could not be withdrawn
+   * Finds the entry which records that the current text was typed in from a signed paper document. Returns undefined if
+   * the text was not.
+   * @throws Refusal conflict if the entry can no longer be withdrawn, since it then cannot be corrected either
    */
   entryOf(db: Reader, id: string): Promise<TranscriptionEntry | undefined>
   /**
@@ -40,8 +41,8 @@ export type TextCorrection = {
 const correctedRecords = new WeakMap<Tx, string>()
 
 /**
- * Whether the record is being edited inside `correctTranscribedText`. Only then may the actions for drafts change a
- * signed record.
+ * Whether this transaction is correcting typing errors in the record through `correctTranscribedText`. Editing actions
+ * normally accept only drafts, and use this check to accept a signed record too.
  */
 export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecords.get(tx) === id
 

@@ -12,7 +12,7 @@ type ProposalForms<Row> = {
   /** The prefix of the messages `form.proposal` and `form.paper`. */
   messages: string
   subject: string
-  /** The name of the paper act that records a signed document. */
+  /** The key of the handler that records this document as already signed on paper. */
   signedAct: string
   load(ctx: Ctx): Promise<Row>
   above(row: Row, t: Translate): Crumb[]

@@ -45,8 +45,9 @@ export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: Ap
   approved.length > 0 && !note ? [problemAt('note', 'form.required')] : []
 
 /**
- * Finds the approval that an entry from paper recorded, and the date of the approval before it.
- * @throws Refusal conflict if an amendment has followed that approval
+ * Finds the approval request that was created when a document signed on paper was entered (`entry`). Also returns the
+ * date of the document's previous approval.
+ * @throws Refusal conflict if an amendment has been submitted since
  */
 export function findPaperApproval({all, open, approved}: DocumentRequests, entry: {id: string}) {
   // Ids increase over time, and a paper entry is written just before its request, so the request is the first with a

@@ -106,8 +106,8 @@ async function createWritingReporter(db: Deps['db'], onProgress: BackupProgressL
 
 /**
  * Verifies a backup by reading the whole file, and returns its header and record count.
- * @throws ForeignBackup if it needs another key; DamagedBackup if it is corrupt or its decrypted content has the wrong
- * structure
+ * @throws `WrongBackupKeyError` if the file needs another key; `DamagedBackup` if it is corrupt or its decrypted
+ * content has the wrong structure
  */
 export async function checkBackup(
   file: string,

@@ -10,8 +10,9 @@ import {DamagedBackup, isBackupEncryptedWith, readEncryptedBackup} from './seale
 type Installation = Pick<Deps, 'db' | 'keys'>
 
 /**
- * Lists the daily backups in a folder that this installation made: the audit trail records their name and size, and
- * they have its key. The key alone proves nothing, because an empty or restored installation may use the same key file.
+ * Lists the daily backups in a folder that this installation made. A file counts only if the audit trail records its
+ * name and size, and it is encrypted with this installation's key. Checking the key alone is not enough, because
+ * another installation may use a copy of the same key file.
  */
 export async function listOwnBackups({db, keys}: Installation, folder: string): Promise<string[]> {
   // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
@@ -27,8 +28,8 @@ export async function listOwnBackups({db, keys}: Installation, folder: string): 
 }
 
 /**
- * Whether a file is a backup of an earlier state of this installation, so that a new backup holds all its history.
- * A damaged backup with this installation's key is judged by the part that can still be read.
+ * Whether a file is an older backup of this same installation, and can therefore be overwritten without losing history.
+ * If the file is damaged but has this installation's key, the decision is based on the readable part.
  */
 export async function isEarlierBackup({db, keys}: Installation, file: string): Promise<boolean> {
   if (!(await isBackupEncryptedWith(file, keys))) return false

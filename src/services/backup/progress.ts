@@ -1,7 +1,10 @@
 // Progress reporting for backups and restores.
 import type {Message} from '#lib'
 
-/** `fraction` runs from 0 to 1 within each step. */
+/**
+ * The progress of a backup or restore. `step` is the current phase, such as writing or verifying, and `fraction` runs
+ * from 0 to 1 within that phase.
+ */
 export type BackupProgress = {step: keyof typeof stepMessages; fraction: number}
 export type BackupProgressListener = (progress: BackupProgress) => void
 

@@ -34,7 +34,8 @@ type RestoreOptions = RebuildOptions & {
 
 /**
  * Restores a backup file into an unused database and upgrades it to the current schema.
- * @throws NotEmpty, DamagedBackup, ForeignBackup or LaterVersion, before anything is written
+ * @throws `DatabaseNotEmptyError`, `DamagedBackup`, `WrongBackupKeyError` or `LaterVersionError`, before anything is
+ * written
  */
 export async function restoreBackup(
   db: Kysely<Database>,

@@ -10,8 +10,8 @@ const kind = 'mukda-backup'
 const format = 1
 const tagBytes = 16
 /**
- * The maximum size of a chunk, which is Node's limit for one string. It is checked because a chunk's length is read
- * before the chunk is authenticated.
+ * The maximum size of a chunk in a backup file, equal to Node's limit for one string. A chunk's stated length is used
+ * before the chunk can be authenticated, so a corrupt length must be rejected first.
  */
 const maxChunkBytes = 2 ** 29
 
@@ -71,8 +71,8 @@ export class ForeignBackup extends Error {}
 /**
  * Decrypts a backup file and yields its chunks in order.
  * @param onRead receives the fraction of the file that has been read
- * @throws ForeignBackup if another key is needed; DamagedBackup if the file is not a backup, was altered or is
- * truncated
+ * @throws `WrongBackupKeyError` if another key is needed; `DamagedBackup` if the file is not a backup, was altered or
+ * is truncated
  */
 export async function* readEncryptedBackup(
   path: string,

@@ -18,14 +18,15 @@ export function withRestoreProgress<T>(
 const recheckMs = 1000
 
 /**
- * Creates middleware that rejects every request during a restore. Once an account exists, a restore can start only if
- * the database is dropped while the server runs, so the database is then checked only every `recheckMs`.
+ * Creates middleware that rejects every request while a backup is being restored. A new installation is checked on
+ * every request. Once an account exists, the check runs only every `recheckMs`, because a restore then requires someone
+ * to drop the database while the server runs.
  */
 export function refuseWhileRestoring(deps: Deps): Middleware {
   let trustedUntil = 0
   async function check() {
-    // Accounts are checked before the restore flag. In the other order, the account found could come from a restore
-    // that has just started.
+    // Look for accounts first, and for a running restore second. In the opposite order, a restore could start between
+    // the two queries, and its accounts would make the installation look ready for use.
     const isInUse = await hasAnyAccount(deps.db).catch((error) =>
       isMissingTableError(error) ? false : Promise.reject(error),
     )

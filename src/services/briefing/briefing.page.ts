@@ -15,7 +15,8 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
 }
 
 /**
- * Counts the user's overdue tasks for the briefing. They are not named, because some belong to confidential dockets.
+ * Counts the user's overdue tasks for the weekly briefing. Their titles are not shown, because some tasks belong to
+ * confidential cases.
  */
 async function countOwnOverdueTasks(deps: Deps, caller: Caller): Promise<BriefingContribution[]> {
   const tasks = filterActionableTasks(await collectTasks(deps, caller))

@@ -57,10 +57,16 @@ export const buildOverdueByAgency = (
 const interleave = <T>(lists: readonly T[][]): T[] =>
   Array.from({length: maxBriefingLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
 
-/** The width in Thai letters; the widest Latin letters count nearly double. */
+/**
+ * Estimates the printed width of a text, in units of one Thai letter. The widest Latin letters count as nearly two
+ * units.
+ */
 const estimateWidth = (text: string): number => textWidth(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
 
-/** Cuts a text to two lines, with room for a word that wraps. */
+/**
+ * Truncates a text so that it fits on two printed lines, allowing for the space lost when a word wraps to the second
+ * line.
+ */
 function truncateToTwoLines(text: string): string {
   const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
   let taken = 0

@@ -1,9 +1,9 @@
 import {lockRow, type Reader, type Writer} from '#core'
 
 /**
- * An account's calendar feed. `tokenHash` is null once it is revoked. `digest` is the hash of the last-sent entries
- * that have no sequence number, and `revision` counts changes of that hash. `version` counts the owner's changes to the
- * feed.
+ * An account's calendar feed. `tokenHash` is null once the feed is revoked. Calendar apps need a rising sequence number
+ * to notice changes, so `revision` supplies one for entries that have none. It is incremented whenever `digest`, the
+ * hash of those entries as last sent, changes. `version` counts how often the owner has created or revoked the feed.
  */
 export type FeedTable = {
   accountId: string

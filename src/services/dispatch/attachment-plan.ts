@@ -33,7 +33,7 @@ const isChanged = ({enclosure}: PlannedDocument): boolean => enclosure.original?
 const needsNewScan = (planned: PlannedDocument): boolean =>
   isChanged(planned) && (planned.scan === 'large' || planned.scan === 'unreadable')
 
-/** The content without its secret enclosures; null when nothing is left. */
+/** Removes the confidential enclosures from an outgoing email's content. Returns null if nothing is left to send. */
 export function removeSecretEnclosures(content: DispatchContent | null): DispatchContent | null {
   const enclosures = content?.enclosures.filter((each) => !isSecretEnclosure(each)) ?? []
   if (!content || (enclosures.length === 0 && !content.entry)) return null

@@ -16,7 +16,10 @@ export type AttachmentCache = Map<string, Attachment>
 
 const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, serialiseSheet(main), imprint])
 
-/** The title under which a registry files an attachment: the letter's number comes first. */
+/**
+ * Returns an attachment's title with the official letter number in front, which is how the recipient's records office
+ * files it.
+ */
 export const numberedTitle = ({title, number}: Enclosure): string =>
   number && !title.includes(number) ? `${number} ${title}` : title
 

@@ -44,7 +44,10 @@ export async function requireSendableDocument(
   return paper
 }
 
-/** A version stamp of what the sender saw: the edition, and how often the document had been sent. */
+/**
+ * Builds a string that changes whenever a document is reissued or emailed. The send form submits it, so that the server
+ * can detect whether either has happened since the form was opened.
+ */
 export const dispatchVersionStamp = (
   {name, label, edition}: OutgoingDocument,
   deliveries: readonly Delivery[],

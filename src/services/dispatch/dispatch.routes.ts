@@ -101,8 +101,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 /** The document, its deliveries so far, and its recipients with and without a known address. */
 async function readDispatch(ctx: Ctx, deps: Deps, record: DispatchRecordRef, name: string) {
   const document = await requireSendableDocument(deps, ctx.state.caller, record, name)
-  // The audit trail is sealed now, because the document may print the seal, which cannot be created inside the sending
-  // transaction.
+  // Create the audit trail's seal (a hash of its events so far) now. Some documents print that hash, and it cannot be
+  // created inside the transaction that sends the email.
   await sealTrail(deps)
   const [recipients, links] = await Promise.all([document.recipients(), listRecordDeliveries(deps.db, record)])
   const ids = recipients.flatMap(({accountId}) => accountId ?? [])

@@ -27,7 +27,9 @@ export type DispatchTable = {
   edition: number
   recipient: string
   accountId: string | null
-  /** The state that was last logged in the trail. */
+  /**
+   * The delivery status that was last recorded in the audit trail. It can lag behind the status of the email itself.
+   */
   state: 'waiting' | 'sent' | 'failed' | 'withdrawn'
   senderId: string
   recordedAt: string
@@ -52,7 +54,7 @@ export type DispatchContent = {
   discreet?: boolean
 }
 
-/** An issued document of a record. `name` is used in its URL; `label` is in Thai, as the document is. */
+/** An issued document that can be emailed. `name` identifies the document in URLs, and `label` is its title in Thai. */
 export type OutgoingDocument = {
   name: string
   label: string

@@ -30,7 +30,7 @@ type Kind<Row> = {
   subject: Subject
   /** Returns the date on which the record ended, or null while it is active or another record depends on it. */
   endedOn(row: Row, db: Reader): Day | null | Promise<Day | null>
-  /** Text outside the row itself that may contain a name. */
+  /** Loads the record's text that is stored in other tables and may contain a person's name. */
   words?(row: Row, db: Reader): Promise<string[]>
   /**
    * Deletes the record's dependent rows and the data that services store about it. Returns the province and year for

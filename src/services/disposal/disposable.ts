@@ -21,7 +21,10 @@ export const extractRowTexts = (row: object): string[] =>
 
 export type Disposable = {
   subject: Subject
-  /** The readable records that ended by `until` and still exist, the oldest first; with `id`, only that one. */
+  /**
+   * Lists the records that were closed on or before `until`, have not been destroyed, and that the user may read,
+   * oldest first. If `id` is given, only that record is considered.
+   */
   ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<EndedRecord[]>
   /**
    * Finds the id of the record with this register number, whether or not it has ended, provided that it still exists
@@ -30,8 +33,9 @@ export type Disposable = {
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
   contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<DisposableContent[]>
   /**
-   * The dependent records of another type that are destroyed together with these records, by owner id. A legal hold or
-   * retention period on a dependent record also protects its owner.
+   * Declares child records of another type (`kind`) that are destroyed together with these records. `of` returns the
+   * child IDs for each parent ID. A parent cannot be destroyed while a child is under a legal hold or still within its
+   * retention period.
    */
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
   /** Locks the record, so that it cannot be reopened before it is destroyed. */

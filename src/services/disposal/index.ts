@@ -1,4 +1,5 @@
-// Destroys records at the end of their retention: what modules declare for it, and the pages left in their place.
+// Destroys records at the end of their retention period. Provides the types with which modules declare how to destroy
+// their records, and the placeholder page shown at a destroyed record's URL.
 
 export {showDeletedRecord, showDestroyedRecord} from './deleted.page.ts'
 export {

@@ -96,9 +96,11 @@ export async function wipeEventPayloads(tx: Tx, ids: string[]): Promise<void> {
 }
 
 /**
- * Checks that a record was only created and never worked on, so that it may be deleted without a disposal list. A used
- * record may not be, because no list would ever find its audit trail. `records` lists the record and its parts.
- * @throws Refusal conflict with the message `refusal` if the record was used, or a legal hold covers it or its type
+ * Checks that a record was created but never worked on, so that it may be deleted outright. A record that was worked on
+ * must go through formal disposal instead; otherwise its audit data would be left behind and never be disposed of.
+ * `records` lists the record and its child records.
+ * @throws Refusal conflict with the message `refusal` if the record was worked on, or a legal hold covers it or its
+ * type
  */
 export async function assertRecordUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
   const ids = Object.values(records).flat()

@@ -1,4 +1,5 @@
-// The stationery and digits of a signed document that is shown from its frozen text and not from the archive.
+// The stationery and numeral style (Thai or Arabic) for reprinting a signed document. They are needed when the document
+// is rendered from its stored text rather than served from the archive.
 import type {Deps, Reader} from '#core'
 import {filesOfRecord} from '#services/files'
 import {bangkokDay, type Day} from '#thai'
@@ -16,7 +17,10 @@ export const readAppearance = async (db: Reader, day: Day): Promise<DocumentAppe
   thaiDigits: await usesThaiDigits(db, day),
 })
 
-/** For a document whose appearance was not stored: the settings of its day, and the last emblem uploaded by that day. */
+/**
+ * Works out how a document looked if its appearance was not stored. Uses the stationery and numeral settings in force
+ * on the document's date, and the latest emblem uploaded by then.
+ */
 export async function reconstructAppearance(db: Reader, day: Day): Promise<DocumentAppearance> {
   const {stationery, thaiDigits} = await readAppearance(db, day)
   const emblems = await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)

@@ -28,8 +28,8 @@ export const documentBodySchema = z.object({
   blocks: z.array(documentBlockSchema),
   closing: z.string(),
   /**
-   * The text of the document that a memorandum submits for signature. In print, that document's clean copy replaces
-   * this text.
+   * The text of a letter or order that this memorandum asks the approver to sign. It is omitted from the printed
+   * memorandum, because the letter or order is then printed on its own pages.
    */
   attached: z.array(documentBlockSchema).optional(),
   urgency: z.enum(urgencies).optional(),

@@ -27,7 +27,10 @@ export const textWidth = (text: string): number =>
 /** The narrowest column, in letters; a single letter may be wider than the average. */
 const minColumnWidth = 1.5
 
-/** A number with the punctuation that stays on its line. No amount, day or id is longer than twenty characters. */
+/**
+ * Matches a number together with adjacent punctuation, which must not be split across lines. The match is limited to
+ * twenty characters, since no amount, date or ID is longer.
+ */
 const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0,2}/g
 
 const maxTextWidth = (texts: Iterable<string>): number => {
@@ -42,7 +45,7 @@ const longestWord = (text: string): number => maxTextWidth(splitWords(text)) + 0
 const longestNumber = (texts: readonly string[]): number =>
   maxTextWidth(texts.flatMap((text) => text.match(numbers) ?? []))
 
-/** The least width, in letters, at which broken words can still be read. */
+/** The minimum column width, in letters, at which words that are split across lines remain readable. */
 const minReadableWidth = 4
 
 /** The width, in letters, that a table needs so that no number is broken. */
@@ -87,8 +90,8 @@ export function columnWidths({columns, figures}: TableTexts, width: number, lett
 }
 
 /**
- * When there is not enough room for every longest word, the widest columns are narrowed until all fit, but none below
- * its numbers.
+ * Narrows the widest columns until the table fits, when there is not enough room for each column's longest word. No
+ * column becomes narrower than its longest number.
  */
 function shrinkToFit(needs: readonly {number: number; least: number}[], width: number): number[] {
   const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)

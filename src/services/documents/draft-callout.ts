@@ -1,7 +1,10 @@
 import type {Translate} from '#core'
 import {wordingPath} from './paths.ts'
 
-/** The callout of a form that proposes or numbers a document. It links to the wording editor and to the printed draft. */
+/**
+ * Builds the notice shown on forms that submit a document for approval or give it a number. It links to the wording
+ * editor and to the print view of the draft.
+ */
 export const draftCallout = (t: Translate, name: string, subjectId: string, printHref?: string) => ({
   tone: 'info',
   title: t('wording.beforeSigning'),

@@ -59,8 +59,8 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * The attributes allowed in a document: those without effect in print, those of images, and an archived sheet's default
- * digits.
+ * The HTML attributes allowed in a printable document: attributes that do not affect printing, image attributes, and
+ * `data-digits`, which stores whether an archived document uses Thai or Arabic numerals by default.
  */
 export const documentAttributes: ReadonlySet<string> = new Set([
   'class',

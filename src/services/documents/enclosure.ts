@@ -18,14 +18,15 @@ export type Enclosure = {
   main: DocumentElement
   imprint?: Imprint | null
   issuedOn?: Day
-  /** The registry's number and the mark of urgency, as the head shows them. */
+  /** The document's registry number and urgency marking, as printed in its letterhead. */
   number?: string | undefined
   urgency?: string | undefined
   /** Some passages are withheld from this copy. */
   isRedacted?: boolean
   /**
-   * The signed original of an archived document. A private original has no `scanId`. The scans of an approval request
-   * are never used, because they include the internal routing slip.
+   * Details of the signed paper original of an archived document. `scanId` is null if the scan is restricted
+   * (`isPrivate`). Scans attached to an approval request are never used here, because they include the internal routing
+   * slip.
    */
   original?: {scanId: string | null; isPrivate: boolean; isChanged: boolean}
 }

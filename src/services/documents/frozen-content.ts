@@ -1,11 +1,14 @@
-// Readers of the frozen content that documents of every module share.
+// Parsers for the JSON that is stored with signed and archived documents, shared by all modules.
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 
 /** Reads the lines that are printed under a signature. */
 export const readSignatureLines = frozenJsonReader('signature lines', z.array(z.string()))
 
-/** Reads the view model of an archived document. Each template adds its own fields, and a signed copy has none. */
+/**
+ * Parses the stored view model of an archived document. Each document template has further fields of its own. An
+ * archive entry that only records a signed paper copy has no fields.
+ */
 export const readArchivedModel = frozenJsonReader(
   'archived model',
   z.looseObject({title: z.string().optional(), back: z.string().optional()}),

@@ -1,5 +1,5 @@
-// The imprint in the margin of an issued document: its QR code, hash and audit trail seal. It is not part of the
-// archived sheet.
+// The verification details (the imprint) printed in the margin of an issued document: a QR code, the document's hash,
+// and a hash of the audit trail. They are added when the document is shown and are not archived with it.
 import {type Deps, translator} from '#core'
 import {qrPicture} from '#lib'
 import {getCoveringSealLine} from '#services/seals'
@@ -13,8 +13,8 @@ export type Imprint = {lines: string[]; check: {qr: string; href: string} | null
 const thai = translator('th')
 
 /**
- * Builds an imprint with the audit trail seal that covers the document or event with this id, or null if there is no
- * such seal.
+ * Builds the margin line that quotes an audit trail seal, which is a hash of all events up to some point. It uses the
+ * seal that covers the document or event with this ID, and returns null if there is none.
  */
 export async function buildSealImprint(deps: Deps, id: string): Promise<Imprint | null> {
   const seal = await getCoveringSealLine(deps, id)

@@ -47,8 +47,8 @@ type IssueOptions = {
   /** If true, a new edition is archived even if its text equals the previous edition's. */
   isAnew?: boolean
   /**
-   * If true, the new edition is not signed again, so it inherits the previous edition's digits, scan and signer's
-   * changes.
+   * Set if the new edition corrects only Mukda's copy and no new paper is signed. The edition then inherits the
+   * previous edition's numeral style, scan and note of the signer's handwritten changes.
    */
   isSamePaper?: boolean
 }
@@ -103,7 +103,10 @@ type ShowIssuedOptions = {
   drafting?: boolean
   /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
   isProposed?: boolean
-  /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
+  /**
+   * Notes to display beside the document or its draft. Most describe changes to the underlying record after the
+   * document was issued.
+   */
   since?: DocumentNote[]
   /** A line in Thai that is printed above the archived text, such as that the document has been replaced. */
   stamp?: string
@@ -112,7 +115,8 @@ type ShowIssuedOptions = {
   /** If true, the user may see only the latest edition, not the text before a correction. */
   latestOnly?: boolean
   /**
-   * If true, the audit trail's seal is printed on the document, so that a copy of the seal exists outside the office.
+   * If true, a hash of the audit trail (its seal) is printed on the document. Recipients outside the office then hold
+   * evidence against later changes to the trail.
    */
   withSeal?: boolean
   /** Sets `DocumentPage.secretTitle`, including for editions that were archived without it. */

@@ -72,7 +72,10 @@ export async function showDocument<Model extends DocumentPage>(
   await sendDocument(ctx, deps, view, model, {notes, imprint})
 }
 
-/** Like `showDocument`, for a document outside the archive that is yet to be signed. It has a draft mark and a clean copy. */
+/**
+ * Like `showDocument`, but for an unsigned document that is not archived. It is labelled as a draft, and the user can
+ * request a copy without that label for signing.
+ */
 export async function showDraftDocument<Model extends DocumentPage>(
   ctx: Ctx,
   deps: Deps,
@@ -112,7 +115,10 @@ const secretTitle = 'เอกสารลับ'
 type Extras = {
   /** The template of the page around the sheet, which may have buttons of its own. */
   view?: string
-  /** An edition that was archived without its default digits follows the setting of this day. */
+  /**
+   * The document's issue date. If the archived document does not say whether to use Thai numerals, the office's setting
+   * on this date decides.
+   */
   issuedOn?: Day
   /** Whether to use Thai digits by default, as stored with the document. It overrides the office's setting. */
   thaiDigits?: boolean
@@ -192,7 +198,10 @@ export async function buildOfficeWordFile(
   return word.buildWordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
 }
 
-/** Links to the Word file and to the same document in the other digits. */
+/**
+ * Builds the print page's toolbar links: one downloads the Word file, and one switches between Thai and Arabic
+ * numerals.
+ */
 function buildToolbarLinks(ctx: Ctx, thai: boolean, thaiByDefault: boolean) {
   const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'

@@ -33,10 +33,13 @@ export type IssuedDocumentTable = {
   recordedByName: string
 }
 
-/** One version of a wording. Rows are only added. */
+/**
+ * One saved version of a document's custom text, or of a unit's default text for a document type. Each edit adds a row;
+ * rows are never updated.
+ */
 export type WordingTable = {
   id: string
-  /** The `kind` of its `Wording`. */
+  /** The type of document that this text is for, matching `Wording.kind`. */
   kind: string
   unitId: string
   /** The record whose document has this wording, or null for the unit's default. */
@@ -65,5 +68,8 @@ export type SignedOriginalTable = {
   version: number
 }
 
-/** What the signed copy of a periodic report carries forward. The amount is in satang. */
+/**
+ * The closing balance of a signed periodic report, which the next report carries forward: its date, item count and
+ * amount in satang.
+ */
 export type ClosingBalance = {closingOn: Day | null; closingCount: number | null; closingAmount: number | null}

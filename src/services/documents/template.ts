@@ -24,7 +24,10 @@ export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
   named: NamedEntity[]
   /** Makes the body editable. The office's wording then replaces `document` in the model. */
   wording?: Wording | undefined
-  /** The approval request that has frozen the wording, if there is one. */
+  /**
+   * The ID of the approval request with which the document was submitted, if any. The wording as of that submission is
+   * then used.
+   */
   requestId?: string | null | undefined
 }
 
@@ -35,8 +38,11 @@ export type Authorship = {
   /** The page that shows the document. */
   href: string
   /**
-   * A `draft` can be reworded. An `unsigned` document was archived when its record was made; until it has a number or a
-   * scan, rewording it makes a further edition. A `frozen` document is proposed or signed.
+   * Whether the document's wording can be edited.
+   * - `draft`: it can be edited freely.
+   * - `unsigned`: the document is already archived, so an edit creates a new edition. Editing ends once it has a
+   * registry number or a scan.
+   * - `frozen`: it cannot be edited, because the document has been submitted or signed.
    */
   stage: 'draft' | 'unsigned' | 'frozen'
   /** Whether the author may read a withheld passage. By default the author may read none. */
@@ -45,8 +51,8 @@ export type Authorship = {
   /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
   checkText?: (text: string, asDefault?: boolean) => Message[]
   /**
-   * The message key that explains why this author cannot open the scan or read the signer's changes now. It is null
-   * while the author can, and is left out for a document that has no such restriction.
+   * The key of a message that explains why this author cannot currently see the scan or the signer's handwritten
+   * changes. Null if the author can see them. Omitted if the document is never restricted in this way.
    */
   scanRefusal?: string | null
   /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
@@ -56,7 +62,10 @@ export type Authorship = {
    * shows who did so.
    */
   secretCase?: {
-    /** Returns the names and phrases of the case that a default with this text must not contain. */
+    /**
+     * Returns the confidential case's names and phrases that must not appear in `text` if it is saved as the default
+     * wording for other documents.
+     */
     privateValues(text: string): string[]
     /** Logs that the editor has shown the document. */
     recordView(): Promise<unknown>
@@ -95,11 +104,20 @@ export type DocumentTemplate = {
   readClosingBalance?(db: Reader, subjectId: string, day: Day): Promise<ClosingBalance>
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor
-  /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */
+  /**
+   * Saves the registry number and date in the module's own record, and archives a new edition that shows them. If this
+   * hook is omitted, they are stored beside the existing archived edition.
+   */
   recordNumber?(tx: Tx, deps: Deps, subjectId: string, numbered: {letter: string; signedOn: Day}): Promise<void>
-  /** Mukda numbers the document unless a number is typed. The registry's number can replace it through `recordNumber`. */
+  /**
+   * Set if Mukda generates the document's number when the user enters none. `recordNumber` can later replace it with
+   * the official registry number.
+   */
   hasReplaceableNumber?: boolean
-  /** The signed paper shows more than the archived copy, such as a sealed name, so only authors may open its scan. */
+  /**
+   * Set if the signed paper shows information that the archived copy hides, such as a complainant's protected name.
+   * Only the document's authors may then open the scan.
+   */
   hasPrivateScan?: boolean
 }
 
@@ -122,7 +140,10 @@ export function nullIfRefused(error: unknown): null {
   throw error
 }
 
-/** Puts the office's wording into a drawn document. `name` is that of its template. */
+/**
+ * Replaces a built document's standard text with the office's custom wording, if there is any. `name` is the name of
+ * the document's template.
+ */
 export async function applyWording<D extends BuiltDocument>(
   db: Reader,
   name: string,

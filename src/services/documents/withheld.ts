@@ -32,7 +32,10 @@ const mapStrings = <Model extends object>(model: Model, change: (text: string) =
 export const redactModelPassages = <Model extends object>(model: Model, may: (passageName: string) => boolean): Model =>
   mapStrings(model, (text) => redactPassages(text, may))
 
-/** Text that is never archived with a document, such as a sealed name, by the name of its placeholder passage. */
+/**
+ * Sensitive text that is inserted when a document is shown but is never archived, such as a complainant's protected
+ * name. Each key is the name of a placeholder in the archived document.
+ */
 export type PassageValues = Readonly<Record<string, string>>
 
 export const fillPassages = (text: string, fill: PassageValues, write = (text: string) => text): string =>

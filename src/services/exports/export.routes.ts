@@ -18,7 +18,10 @@ type ExportDefinition = {
   /** The name of the list, as a message key. */
   title: string
   forms: readonly [ExportFileFormat, ...ExportFileFormat[]]
-  /** The name of the background job for long exports. The module must register `exportJob(sheetOf)` under this name. */
+  /**
+   * The name of the background job for long exports. The module must register `createExportJob(sheetOf)` under this
+   * name.
+   */
   job: string
   sheetOf: SheetLoader
 }

@@ -1,7 +1,7 @@
 import {type Ability, type Reader, visible} from '#core'
 import {readJson} from '#lib'
 
-/** The jobs whose file is complete and may be read. */
+/** Builds a subquery for the IDs of the finished export jobs whose file the user may download. */
 export const readableExports = (db: Reader, ability: Ability) =>
   db
     .selectFrom('job')

@@ -5,7 +5,10 @@ import {exportRecord} from './export-job.ts'
 
 declare module '#core' {
   interface Permissions {
-    /** `rely` checks that the user still holds the role grant `grantId` with which an export was written. */
+    /**
+     * `rely` is checked before an exported file is downloaded. It passes if the user still has the role assignment
+     * (`grantId`) that they had when the file was created.
+     */
     Export: 'read' | 'rely'
   }
 }

@@ -128,7 +128,10 @@ export const recordsWithFiles = (db: Reader, subject: string) =>
 
 export type Rendition = Omit<RenditionTable, 'text' | 'searchText'>
 
-/** Loads the files' renditions, keyed by file id. Files without a rendition are omitted. */
+/**
+ * Loads the stored result of extracting each file's pages (its rendition), keyed by file ID. Files that have not been
+ * processed yet are omitted.
+ */
 export async function loadRenditions(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
   if (files.length === 0) return new Map()
   const ids = files.map(({id}) => id)

@@ -59,7 +59,10 @@ const maxBatchBytes = 32 * 1024 * 1024
 const maxFailures = 3
 const retryAfterMs = {failed: 2 * 60_000, missing: 30 * 60_000}
 
-/** The renditions of all these files; those that are missing are made first. */
+/**
+ * Returns each file's rendition, the stored result of extracting its pages and text. Files without a rendition are
+ * processed first.
+ */
 export async function renderFiles(deps: Deps, caller: Caller, files: readonly FileTable[], how: RenderHooks = {}) {
   const known = await loadRenditions(deps.db, files)
   const missing = files.filter(({id}) => !known.has(id))
@@ -157,7 +160,10 @@ function buildFailedResult({config, clock}: Deps, reason: ConversionFailure | 'o
   return {outcome, failures, retryAt: addMs(clock.now(), retryAfterMs[reason])}
 }
 
-/** What LibreOffice prints for a number that its column is too narrow for, or a formula or format that it does not know. */
+/**
+ * Matches the error markers that LibreOffice prints in a converted spreadsheet: for a number too wide for its column,
+ * or for an unsupported formula or format.
+ */
 const lostCell = /###|#NAME\?|Err:5\d\d|\bbbbb\b|ดดด ปป/
 
 function buildRenderResult(

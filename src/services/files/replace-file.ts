@@ -10,7 +10,7 @@ export function listEarlierFileVersions(files: readonly FileTable[], {id}: Pick<
   return before ? [before, ...listEarlierFileVersions(files, before)] : []
 }
 
-/** The files that were not replaced, each at the place of its first version. */
+/** Returns only the latest version of each file. A replacement takes the list position of the file's first version. */
 export function currentFiles(files: readonly FileTable[]): FileTable[] {
   if (!files.some(({replacedBy}) => replacedBy)) return [...files]
   const placeOf = (file: FileTable) => files.indexOf(listEarlierFileVersions(files, file).at(-1) ?? file)

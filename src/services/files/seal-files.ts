@@ -29,7 +29,10 @@ declare module '#core' {
   interface RecordKind {
     /** If set, downloads of this record type's files are recorded in the audit trail. */
     confidential?: true
-    /** Selects the records whose files the reader may open, if these differ from the records with a readable history. */
+    /**
+     * Selects the records whose files a user may open. Define this only if access to a record's files differs from
+     * access to the record's history.
+     */
     filesReadable?: RecordKind['readable']
     /**
      * Whether the record's files, or the file `fileId`, show something that the user may not see despite having access

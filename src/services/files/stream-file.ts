@@ -13,8 +13,8 @@ export type StreamedFile = {name: string; mediaType: string; subject: string; su
 const unfinishedMs = 86_400_000
 
 /**
- * Streams content into a record's only file, encrypted, replacing any file left by an earlier attempt. The file cannot
- * be read until `completeFile` is called.
+ * Encrypts a stream and stores it as a record's only file, replacing any file left by an earlier attempt. The file
+ * cannot be read until `completeStreamedFile` is called.
  */
 export async function storeFileStream(
   deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'keys'>,
@@ -78,7 +78,7 @@ async function* rechunk(pieces: AsyncIterable<Uint8Array>, size: number): AsyncG
   if (length > 0) yield Buffer.concat(buffered)
 }
 
-/** Marks the file as complete and sets how long it is kept. */
+/** Marks a file written by `storeFileStream` as complete, which makes the file readable, and sets its expiry time. */
 export async function completeFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
   const {id, size, sha256, chunks, subject, subjectId, unitId} = file
   await finishFile(tx.db, id, {size, sha256, chunks, expiresAt})

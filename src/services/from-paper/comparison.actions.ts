@@ -1,6 +1,7 @@
-// A form that needs a second person's comparison with the scan is run, rolled back and stored. Once confirmed, it is
-// resubmitted as the user who entered it. It therefore passes every check twice, and no module needs a status for
-// 'signed, but not yet verified'.
+// Some forms that record a signed paper document take effect only after a second person has compared them with the
+// scan. Such a form is first run to validate it, then rolled back, and its input is stored. When the second person
+// confirms it, the input is submitted again as the original user. Every check therefore runs twice, and no module needs
+// a status for 'signed, but not yet verified'.
 
 import {hash} from 'node:crypto'
 import {
@@ -42,8 +43,9 @@ type EntryToCompare = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subje
 const entriesToCompare = new WeakMap<Writer, EntryToCompare[]>()
 
 /**
- * The confirmations in progress, keyed by the actor object that `confirmComparison` creates for the original user. That
- * user's own requests never have this object.
+ * The scan comparisons that are being confirmed right now. `confirmComparison` resubmits a stored form with a new actor
+ * object for the user who entered the form, and that object is the key. The user's ordinary requests have other actor
+ * objects, so they are never mistaken for a confirmation.
  */
 const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: Day}>()
 
@@ -57,7 +59,8 @@ export const getFormEntryDate = (tx: Tx): Day => confirmations.get(tx.actor)?.re
 export const getComparerName = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
 
 /**
- * Marks the transaction as needing a second person's comparison, without which it cannot commit.
+ * Marks the transaction as one that cannot commit until a second person has compared the entered data with the scanned
+ * document.
  * @returns the second person's name if the form is being confirmed now, and otherwise null
  */
 export function markForComparison(tx: Tx, matter: EntryToCompare): string | null {
@@ -66,9 +69,9 @@ export function markForComparison(tx: Tx, matter: EntryToCompare): string | null
 }
 
 /**
- * Rejects a correction while another entry for the same act and record awaits comparison, because that entry would
- * become stale.
- * @throws Refusal conflict, with a link to the pending entry if the caller may open it
+ * Rejects a correction while a form for the same action on the same record still waits for a second person to compare
+ * it with its scan. The correction would make the waiting form out of date.
+ * @throws Refusal conflict, with a link to the waiting form if the caller may open it
  */
 export async function assertNoPendingComparison(
   deps: Deps,
@@ -91,8 +94,9 @@ class NotCompared extends Error {
 }
 
 /**
- * Hashes the entered claims to detect later changes. The signer's `unverified` flag is ignored, because a name may be
- * verified in the meantime without the entry changing.
+ * Hashes the signature details that the user entered, to detect whether they change before a second person confirms
+ * them. The `unverified` flag is left out, because the signer's name may be verified in the meantime although the
+ * entered data is unchanged.
  */
 function hashEntries(matters: readonly EntryToCompare[]): string {
   const typed = matters.map(({act, subjectId, claim}) => {
@@ -103,8 +107,9 @@ function hashEntries(matters: readonly EntryToCompare[]): string {
 }
 
 /**
- * Rolls back a transaction that needs a comparison, or closes the comparison that is being confirmed. It is a listener,
- * so that it runs after the form has passed all its own checks.
+ * Enforces the rule that a second person compares certain forms with the scanned document. On first submission, it
+ * rolls the transaction back. On confirmation, it closes the comparison. As a transaction listener, it runs only after
+ * the form has passed its own checks.
  */
 export const comparisonGuardListener: Listener = {
   async listen(tx) {

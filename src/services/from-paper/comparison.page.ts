@@ -49,7 +49,10 @@ function claimFacts(
   ]
 }
 
-/** The signer's changes may quote any part of the paper, so their text is shown only to those who may open its scan. */
+/**
+ * Builds the page on which a second person compares an entered form with the scanned document. Changes that the signer
+ * made may quote any part of the document, so they are shown only to users who may open the scan.
+ */
 function signerChangesFacts(form: StoredForm | null, seesScans: boolean, t: Translate) {
   const changes = form?.body.signerChanges
   if (typeof changes !== 'string' || changes.trim() === '') return []

@@ -33,8 +33,9 @@ const comparisonList = (deps: Deps) =>
   })
 
 /**
- * Loads the comparison in the URL.
- * @throws Refusal not-found; forbidden if the user lacks the access flag `part`
+ * Loads the scan comparison whose id is in the URL. `part` names the kind of access that the user needs, such as
+ * `seesScans`.
+ * @throws Refusal not-found; forbidden if the user lacks that access
  */
 async function loadComparison(
   {params: {id = ''}, state}: Ctx,

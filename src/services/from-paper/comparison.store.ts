@@ -56,9 +56,9 @@ const hidesScans = async (deps: Deps, {ability}: Caller, {subject, subjectId}: C
   (await recordKinds(deps).get(subject)?.hidesFiles?.(deps, ability, subjectId)) === true
 
 /**
- * Assesses the caller as a possible second person, or returns null if they are not eligible. `isEntitled` means that
- * they may compare the entry without being asked. `rank` is 0 if they may also open its scans, and otherwise their
- * position among the fallback candidates.
+ * Checks whether the caller can be the second person who compares an entered form with its scan, and returns null if
+ * not. `isEntitled` means that the caller needs no request to do so. `rank` is the order in which candidates are asked:
+ * 0 for those who may open the scans anyway, then the fallback candidates.
  */
 async function assessCandidate(deps: Deps, caller: Caller, row: ComparisonTable) {
   const role = await comparingRole(deps, caller, row)
@@ -88,9 +88,10 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
 }
 
 /**
- * Whether a candidate of this rank is asked to compare the entry. A fallback candidate is asked only if no
- * better-ranked candidate is likely to respond, so that few people see a restricted document. The governor, who seldom
- * signs in, does not count; nor does the signer, who must not be the only person able to confirm their own document.
+ * Returns whether to ask a candidate of this rank to compare an entered form with its scan. To limit who sees a
+ * restricted document, a fallback candidate is asked only if no better-ranked candidate is available. The governor is
+ * not treated as available, because governors seldom sign in. Neither is the signer, who must not be the only person
+ * able to confirm their own document.
  */
 async function isAskedToCompare(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
   if (rank === 0) return true

@@ -41,8 +41,8 @@ declare module '#core' {
   }
   interface RecordKind {
     /**
-     * Returns whether this secret record concerns the person, or null if that is unknown. A second person who may not
-     * read the record is shown one of its documents only if the result is false.
+     * Returns whether this secret record is about the given person, or null if that is unknown. Someone without access
+     * to the record can be asked to verify the scan of one of its documents, but only if this returns false.
      */
     concernsPerson?(
       deps: Pick<Deps, 'db' | 'modules' | 'clock'>,
@@ -87,7 +87,8 @@ export const usualComparerRoles = [...overseerRoles, 'deputy-governor'] as const
 export const fallbackComparerRole = 'committee-secretary'
 
 /**
- * The roles that may verify a scan, in the order in which they are asked when they may not otherwise read the document.
+ * The roles that may verify a scan. If the verifier has to be someone without normal access to the document, the roles
+ * are asked in this order.
  */
 export const comparerRoles = [
   'chief-auditor',

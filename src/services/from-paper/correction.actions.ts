@@ -16,7 +16,8 @@ import {buildRecordingContext, verifyPaperSignature} from './signature.actions.t
 import {isOwnMatter} from './signer.ts'
 
 /**
- * Returns the definition of the entry's act, after checking that the user may read and maintain the record.
+ * Returns the module's handler for an action that was done on paper and entered later, after checking that the user may
+ * read and edit the record concerned.
  * @throws Refusal not-found; forbidden
  */
 export async function requireEditableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
@@ -84,8 +85,8 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
   const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
   const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
   const signature = isSignedAnew && (await verifyPaperSignature(tx, deps, {...entry, ...facts}, shown))
-  // An earlier date or another signer counts as newly recorded. Otherwise the change would not move the entry to the
-  // top of the auditors' list.
+  // If the correction sets an earlier date or a different signer, stamp the entry as recorded now. The auditors' list
+  // of late entries is sorted by recording time, so the change then appears at the top.
   const typed = (doneOn < entry.doneOn || signer !== entry.signer) && {
     recordedOn: tx.today,
     recordedAt: tx.now,
@@ -100,8 +101,8 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
 }
 
 /**
- * Withdraws an act that was recorded by mistake.
- * @throws Refusal not-found if this type of act cannot be withdrawn; conflict
+ * Withdraws a mistaken entry of an action done on paper, and undoes the action's effect on its record.
+ * @throws Refusal not-found if this type of action cannot be withdrawn; conflict
  */
 export async function withdrawPaperEntry(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   const {entry, act} = await lockForUpdate(tx, deps, id, input.version)

@@ -1,5 +1,5 @@
-// Records acts that were done on paper before being entered in Mukda, with their actual date, document number, signer
-// and scans.
+// Records actions, such as signing or approving, that were done on paper and entered in Mukda later. Each entry has the
+// actual date, document number, signer and scans.
 
 import {canSome, hasRole, type Module} from '#core'
 import {comparisonGuardListener, comparisonMiddleware} from './comparison.actions.ts'

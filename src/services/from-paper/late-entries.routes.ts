@@ -76,7 +76,8 @@ async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageReader, ra
       ...days,
       recordedBy: entry.recordedByName,
       signer: [entry.signer, formatSignerNote(entry, t)].filter(Boolean).join(' · ') || null,
-      // Unknown for other late entries, whose scans are stored with their own record.
+      // Only entries made from a paper document list their scans here. For other late entries, any scan is stored with
+      // the record itself, so the answer is unknown (null).
       hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
     }
   })

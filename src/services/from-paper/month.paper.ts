@@ -69,8 +69,9 @@ async function signatureSections(deps: Deps, entries: DisclosedRow<PaperRecordTa
 }
 
 /**
- * Builds the rows for the month's signatures that no second person has confirmed. The rows do not depend on who prints,
- * so that the recording user cannot hide one by denying the second person access to its record.
+ * Builds the rows for the month's paper signatures that no second person has confirmed. A row is listed even if the
+ * user who prints the sheet cannot open its record. Otherwise the user who entered a signature could hide it by
+ * restricting access to the record.
  */
 async function buildUnconfirmedRows(deps: Deps, ability: Ability, month: string): Promise<string[][]> {
   const rows = await selectPaperComparisons(deps.db)
@@ -78,7 +79,8 @@ async function buildUnconfirmedRows(deps: Deps, ability: Ability, month: string)
     .where('unitId', 'in', selectOverseenUnits(deps.db, ability))
     .where((where) => where('recordedOn', 'like', `${month}-%`).or('closedOn', 'like', `${month}-%`))
     .execute()
-  // A secret result is omitted, because it has no record type that could determine whom it concerns.
+  // Omit secret entries whose subject is not a registered record type. Without a record type, there is no way to check
+  // whether the entry concerns the reader.
   const known = (await applyDisclosureRules(deps, ability, rows)).filter(
     ({secret, access}) => !secret || access !== 'nameless',
   )
@@ -113,8 +115,8 @@ export async function showMonthlySignatureSheet(ctx: Ctx, deps: Deps): Promise<v
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
   const all = await markSecretRows(deps, await applyDisclosureRules(deps, ability, await signed.execute()))
-  // Secret documents signed by another office are omitted, because another office signs when the document concerns the
-  // governor.
+  // This sheet goes to the governor. A secret document that concerns the governor is signed by the holder of a
+  // different post, so secret documents signed in other posts are omitted.
   const shown = all.filter(({signerOffice: office, access}) =>
     access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
   )

@@ -33,7 +33,7 @@ export const toPaperEventFields = ({doneOn, paperNumber, signer}: PaperFacts) =>
 })
 
 /**
- * Asserts that the date of an act is today or earlier.
+ * Asserts that the date on which an action was done on paper is today or earlier.
  * @throws Refusal invalid at `doneOn`
  */
 export function assertActNotInFuture(tx: Tx, doneOn: Day): void {
@@ -84,9 +84,9 @@ export async function storeScans(
 }
 
 /**
- * Marks an act as recorded from paper and stores its scans. The calling module checks the permission and writes the
- * actual date into its own record, in the same transaction. If a document concerns several records, the scans are
- * attached to the first record.
+ * Records that an action was done on paper and entered later, and stores the scans. The calling module checks the
+ * permission and writes the actual date into its own record, in the same transaction. If a document concerns several
+ * records, the scans are attached to the first record.
  * @throws Refusal invalid for a future date, an unauthorised signer, or a file that is not a scan
  */
 export async function markFromPaper(
@@ -159,8 +159,9 @@ export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<Paper
 }
 
 /**
- * Adds an act with a past date to the auditors' list of late entries, without marking the record's page. Needed when
- * the date does not come from a `field.actDay`, as in an import.
+ * Adds a backdated action to the auditors' list of late entries, without showing a notice on the record's page. Dates
+ * typed into a `field.actDay` form field are listed automatically, so call this only for other dates, such as imported
+ * ones.
  */
 export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperActTarget, doneOn: Day): Promise<void> {
   if (doneOn >= tx.today) return
@@ -171,8 +172,9 @@ export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperAc
 }
 
 /**
- * Adds each past date entered in a form to the auditors' list of late entries. A date is attributed to the records
- * whose events contain it, or else to the records of the form's first event type.
+ * Adds each past date typed into a form to the auditors' list of late entries. To find the records that a date belongs
+ * to, it looks for the date in the audit events that the form produced. If no event contains the date, it uses the
+ * events of the same type as the first event.
  */
 export async function recordBackdatedEntries(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
   const acts = events.filter(({type}) => !/^(files|paper|trail)\./.test(type))

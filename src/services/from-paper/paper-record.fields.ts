@@ -10,8 +10,8 @@ export {scanKinds}
 const scans = field.files({label: 'paperRecord.field.scans', accept: buildAcceptAttribute(scanKinds)})
 
 /**
- * The fields shared by all forms that record an act from paper. A date about a year old or older is questioned, because
- * its year is probably mistyped.
+ * The fields shared by all forms that record an action done on paper. The user is asked to confirm a date that is about
+ * a year old or older, because its year is probably mistyped.
  */
 export const paperFields = {
   doneOn: field.date({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn', usualWithin: 330}),

@@ -1,4 +1,5 @@
-// The panel on a record's page that shows which acts were recorded from paper, when and by whom, with their scans.
+// The panel on a record's page that lists the actions done on paper and entered later. It shows who entered each action
+// and when, and links to the scans.
 
 import {translator} from '#core'
 import {listFileViewsForUser} from '#services/files'

@@ -13,7 +13,10 @@ export const paperEntryById = (db: Reader, id: string) => withId(db, id).execute
 
 export const lockPaperEntry = (db: Writer, id: string) => lockRow(db, withId(db, id)).executeTakeFirst()
 
-/** Lists a record's entries from paper that are not withdrawn, the earliest act first. */
+/**
+ * Lists the actions on a record that were done on paper and entered later, oldest first. Withdrawn entries are
+ * excluded.
+ */
 export const listPaperEntries = cachedQuery((db, {subject, id}: {subject: string; id: string}) =>
   db
     .selectFrom('paperRecord')

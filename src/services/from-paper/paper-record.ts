@@ -1,4 +1,5 @@
-// Types for acts that are recorded after they happened: the definition that a module declares, and the stored entry.
+// Types for actions that are entered in Mukda after they happened, usually from a paper document: the handler that a
+// module declares, and the stored entry.
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
@@ -6,10 +7,12 @@ import type {Consequence, Upload} from '#web'
 import type {RecordingContext, SigningPolicy} from './signer.ts'
 
 /**
- * An act recorded from paper or after its date. `act` is a key of `paperActs`, or the event type of an ordinary form.
- * `scans` holds file ids as JSON. `fromPaper` is 0 for an entry that appears in lists but not on its record's page.
- * `signerId` is the signer's account id or official id. `unverified` is null if an earlier release did not check the
- * signer.
+ * The database row for an action that was done on paper or entered after its date.
+ * - `act` is the type of action: a key of `paperActs`, or the event type of an ordinary form.
+ * - `scans` holds file ids as JSON.
+ * - `fromPaper` is 0 for an entry that appears in lists but not on its record's page.
+ * - `signerId` is the signer's account id or official id.
+ * - `unverified` is null if an earlier release did not check the signer.
  */
 export type PaperRecordTable = {
   id: string
@@ -47,8 +50,8 @@ declare module '#core' {
   }
   interface Module {
     /**
-     * The acts that the module can record after their date. The keys, such as `agreement-signed`, are stored in the
-     * database.
+     * The module's handlers for actions that can be done on paper and entered later. The keys, such as
+     * `agreement-signed`, are stored in the database.
      */
     paperActs?: Record<string, () => Promise<PaperAct>>
   }
@@ -60,7 +63,8 @@ export type PaperFacts = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'sign
 export type ScannedPaper = PaperFacts & {scans: readonly Upload[]}
 
 /**
- * The record on whose page an act is shown. `partId` identifies a row within the record, such as a step of a docket.
+ * The record to which an action done on paper belongs. `partId` identifies a row within the record, such as one step of
+ * an approval request.
  */
 export type PaperActTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
 
@@ -77,13 +81,13 @@ export type PaperAct = {
    */
   titleOf?(deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string | undefined>
   /**
-   * Returns who may sign the act and who has an interest in it. Every act with a signer needs this policy, declared
-   * here or passed when the act is recorded.
+   * Returns the signing policy: who may sign the paper document, and who has a personal interest in it. Every action
+   * with a signer needs a policy, either declared here or passed in when the action is recorded.
    */
   power?(typing: RecordingContext, on: PaperActTarget): Promise<SigningPolicy>
   /**
-   * Returns whether the caller may read the item named in the signing policy's `about`, when that item is not a
-   * registered record type.
+   * Returns whether the caller may read the item to which a scan comparison is attached (`SigningPolicy.about`). Needed
+   * only if that item is not a registered record type, and so has no standard access check.
    */
   readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
   /**
@@ -100,7 +104,8 @@ export type PaperAct = {
   /** The parts of the signed text, each with the form that corrects a copying error in it. */
   parts?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<{label: string; href: string}[]>
   /**
-   * Lists the values that depend on the act. Any that a correction or withdrawal would change are shown before saving.
+   * Lists the values that are derived from this paper entry. Before a correction or withdrawal is saved, the user is
+   * shown which of these values would change.
    */
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
 }

@@ -16,7 +16,10 @@ import {
 export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): RecordingContext => ({...deps, db, actor})
 
 export type SignerOptions = {
-  /** Overrides the act's own signing policy, when the policy depends on more than the record. */
+  /**
+   * Overrides the rules on who may sign, which normally come from the action's handler. Use this when the rules depend
+   * on more than the record.
+   */
   power?: SigningPolicy | undefined
   /** The form's field for the signer, if it is not `signer`. */
   field?: string
@@ -81,7 +84,8 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
       })
     }
     if (!power.alert) return {...columns, comparedByName: null}
-    // An entry that an earlier release left waiting is still verified by a second person.
+    // This type of entry no longer needs a second person to verify its scan. An earlier release may have left one
+    // waiting for verification, so the verifier's name is stored if there is one.
     const comparedByName = getComparerName(tx)
     const record = {...entry, ...power.about}
     if (!comparedByName) recordAlertOnce(tx, {...buildPaperEvent('uncompared', record), alert: power.alert})

@@ -27,8 +27,8 @@ export async function signerWidget({actor, clock}: RecordingContext, power: Sign
 }
 
 /**
- * Creates the `widgets` callback that suggests signers in a form with `paperFields`. The act must declare `power`. A
- * record without an id is new.
+ * Creates the `widgets` callback that suggests signer names in a form with `paperFields`. The handler named by `act`
+ * must define its signing policy (`power`). The callback receives no `id` if the form creates the record.
  */
 export const offerSigners =
   (deps: Deps, act: string, dayField = 'doneOn') =>

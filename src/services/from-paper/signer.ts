@@ -9,8 +9,8 @@ export type PersonIdentity = {name: string; accountId?: string | null; officialI
 
 /**
  * A person who may sign. `id` is the account id, or else the official id. `mandate` is set if the person signs on
- * behalf of the post holder. `isByConcernedUnits` means that the mandate covers only some agencies, so it does not show
- * who held the office.
+ * behalf of the office holder. `isByConcernedUnits` marks a delegation that covers only some agencies; such a signer is
+ * no evidence of who held the office on that date.
  */
 export type AuthorisedSigner = PersonIdentity & {
   id: string | null
@@ -33,8 +33,9 @@ export type DocumentInterests = {
    */
   concerned?: readonly PersonIdentity[]
   /**
-   * The people listed in the document. They are restricted like `concerned`, but may verify the scan, because a salary
-   * round lists every oversight officer.
+   * The people who appear in a list in the document. They may not sign it, and need a second person if they record it.
+   * Unlike the people in `concerned`, they may verify the scan: a salary round lists every possible verifier, so no one
+   * else would be left.
    */
   listed?: readonly PersonIdentity[]
   /**
@@ -49,16 +50,20 @@ export type DocumentInterests = {
     /** A message key. */
     label: string
     value: AlertValue
-    /** The fact is shown even where the scan is not. */
+    /** If true, this detail is also shown to users who may not open the scan. */
     isPublic?: boolean
-    /** The fact only repeats a part of `document`, so a release may add it without invalidating waiting comparisons. */
+    /**
+     * True if this detail only repeats part of `document`. A new release can add such a detail without making the forms
+     * that await verification look changed.
+     */
     repeatsDocument?: boolean
   }[]
   /** The text that the user claims was signed, as the view model of `partials/paper/document`. */
   document?: object
   /**
-   * An existing record to attach the comparison to, when the form itself creates the signed record. The existing
-   * record's files must be as secret as the scan.
+   * The existing record on which the pending scan verification is shown. Needed when the form itself creates the signed
+   * record, which does not exist until the scan is verified. Access to the existing record's files must be as
+   * restricted as the scan requires.
    */
   about?: {subject: string; subjectId: string; href: string}
 }
@@ -68,7 +73,10 @@ export type SigningPolicy = DocumentInterests & {
   holders(day: Day): Promise<AuthorisedSigner[]>
   /** If the head of this agency on that date is unknown, any of its officials is accepted as an unverified signer. */
   agencyId?: string | undefined
-  /** Lets an authorised signer record their own signature, for acts that decide nothing for anyone else. */
+  /**
+   * Lets an authorised signer enter their own paper signature. Meant for documents that make no decision about anyone
+   * else.
+   */
   allowsTypist?: boolean
   /** Accepts an official without signing authority as an unverified signer, instead of rejecting the name. */
   allowsPowerless?: boolean
@@ -127,8 +135,8 @@ export async function identifySigner(
   const meant: PersonIdentity[] = holder ? [holder, ...known] : known
   const isSigner = (person: PersonIdentity) =>
     (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
-  // If the records of the office begin after that date, they cannot rule out that today's post holder was already in
-  // office.
+  // Mukda may have no record of who held the office on the signing date. Today's office holder may then already have
+  // been in office, and is treated as a possible signer.
   const tookOfficeUnseen =
     holders.every((each) => each.isByConcernedUnits) && (await power.holders(clock.today())).some(isNamed)
   const problem = findSignerConflict(

@@ -9,8 +9,8 @@ export type Responsibility = {
   id: string
   label: string
   /**
-   * Returns whether this item continues the earlier item with the given Thai label. Needed for items that get a new id
-   * when handed over.
+   * Returns whether this item is the same responsibility as an earlier item, identified by its Thai label. Some items
+   * get a new id when they are handed over, so ids cannot be compared.
    */
   continues?(label: string): boolean
   href: string
@@ -60,8 +60,9 @@ export type ResponsibilityKind = {
    */
   of(db: Reader, holder: ResponsibilityHolder, day: Day, t: Translate, deps: Deps): Promise<Responsibility[]>
   /**
-   * Transfers a responsibility through the action of the record's own form, with all its checks. Omitted if a transfer
-   * needs more than a name, such as an order; the handover then links to `href`.
+   * Transfers a responsibility by calling the same action as the record's own form, so that all its checks apply. Omit
+   * this if naming a successor is not enough, for example because a signed order is needed. The handover page then
+   * links to the record (`href`).
    * @throws Refusal
    */
   pass?(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
@@ -76,8 +77,8 @@ export type ResponsibilityKind = {
     pass(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
   }
   /**
-   * Lists the responsibilities transferred to `to` from `day` that are not in effect, each under the id it had with
-   * `from`.
+   * Lists the transfers from `from` to `to`, starting on `day`, that are not in effect, each with the reason. `id` is
+   * the id that the responsibility had before the transfer.
    */
   setbacks?(
     db: Reader,

@@ -23,9 +23,9 @@ import {listFolderProblems} from './folders.ts'
 import {countMailDueBefore, hasSentMail} from './health.store.ts'
 
 /**
- * Reports whether every secret record has a reader who has signed in. `readers` lists the permitted readers of each
- * record. The administrator may be the accused, so the message does not reveal whether there are any such records, or
- * how many.
+ * Checks that each secret record can be read by at least one user who has ever signed in. `readers` lists the permitted
+ * users of each record. The administrator who sees the result could be the accused in such a record, so the message
+ * does not reveal whether any exist, or how many.
  */
 export function checkSecretRecordReaders(
   readers: readonly {lastSignInAt?: string | null}[][],

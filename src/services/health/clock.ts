@@ -52,7 +52,8 @@ export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined))
     setTrustedTime(Date.now())
   else {
-    // The time is stored only once a minute, and new events must sort after the events of that minute.
+    // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that
+    // event's time, so that new events sort after it.
     const newest = (await lastEventTime(db)) ?? last
     setTrustedTime(1 + (newest > last && newest < last + clockDriftMs ? newest : last))
   }

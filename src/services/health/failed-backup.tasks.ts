@@ -4,8 +4,8 @@ import {findLastJobAttempt} from '#services/jobs'
 import type {ReadTasks} from '#services/tasks'
 
 /**
- * Returns a task if the latest backup failed. Its link differs from the links of the setup steps, because the Today
- * page hides a task that has the same link as a step.
+ * Returns a to-do item for the administrator if the latest backup failed. The Today page hides any item that has the
+ * same URL as an entry of the setup checklist, so this item uses a URL of its own.
  */
 export const failedBackupTasks: ReadTasks = async ({db, config}) =>
   !config.demo && config.backupDir && (await findLastJobAttempt(db, makeBackupJob))?.error

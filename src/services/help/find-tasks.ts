@@ -56,8 +56,9 @@ const containsAllWords = (key: string, queryVariants: string[][]) =>
   queryVariants.some((words) => words.every((word) => key.includes(word)))
 
 /**
- * Searches the help tasks in both languages. A task matches if it contains all words of one interpretation of the
- * query. Title matches rank first, then the user's own guides.
+ * Searches the help topics in both languages. `queryVariants` holds alternative word lists for the same query, and a
+ * topic matches if it contains every word of any one list. Title matches come first, then topics from the guides for
+ * the user's roles.
  */
 export function searchHelpTasks(queryVariants: string[][], actor: Actor, lang: Lang) {
   // Split the query into words, because Thai is typed without spaces and seldom in the word order of a title.
@@ -80,8 +81,8 @@ export function searchHelpTasks(queryVariants: string[][], actor: Actor, lang: L
 }
 
 /**
- * Returns the page paths of the help tasks whose title or keywords contain all words of one interpretation of the
- * query.
+ * Returns the URL paths of the pages that matching help topics describe. A topic matches if its title or keywords
+ * contain every word of any one list in `queryVariants`.
  */
 export const searchHelpTaskPaths = (queryVariants: string[][]): string[] =>
   [...listHelpTasks('th'), ...listHelpTasks('en')].flatMap(({task}) =>

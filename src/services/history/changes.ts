@@ -29,7 +29,8 @@ export function listVisibleChanges(
   const {before = {}, after = {}} = payload ?? {}
   const may = kind.fields?.(ability, event) ?? (() => true)
   const t = translator(lang)
-  // Fields of `after` come first, because they begin with the unchanged ones that say what the change is about.
+  // List the fields in the order of `after`. It starts with unchanged fields that identify what was changed, and those
+  // should be shown first.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): AuditFieldChange[] => {
     const label = may(field) ? findTrailFieldLabel(event.subject, field, t, kind) : null
     const was = describeValue(field, before[field], lang, names, kind)

@@ -40,8 +40,9 @@ export async function findReadableRecordIds(
 }
 
 /**
- * Returns the access level for a record that the reader may not read, or null if its existence must be hidden. A
- * complaint counts as secret if the reader may read other complaints, because it would stand out.
+ * Decides how much a list reveals about a record that the user may not read. Returns null if even its existence must be
+ * hidden. If the user may read other complaints, an unreadable complaint is shown only as 'secret', because naming its
+ * type would draw attention to it.
  */
 async function resolveRestrictedAccess(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
   const kind = recordKinds(deps).get(subject)
@@ -67,7 +68,7 @@ export async function applyDisclosureRules<Row extends RecordRef>(
   return found
 }
 
-/** The names of the records that are open to the reader, by their ids. */
+/** Returns a map from record id to record name, for the rows whose record the user may read. */
 export async function loadDisclosedNames(deps: RecordDeps, rows: readonly DisclosedRow<RecordRef>[], lang: Lang) {
   const names = new Map<string, string>()
   const open = rows.filter(({access}) => access === 'open')

@@ -32,8 +32,9 @@ export function selectReadableIds(
 }
 
 /**
- * Loads the readable records of each type. Small sets are listed by id so that their events can be looked up directly;
- * large sets are matched against the newest events.
+ * Determines, for each record type, which records the user may read. If there are few, their ids are loaded, so that
+ * their audit events can be looked up directly. If there are many, only a subquery is returned, which later filters the
+ * newest events.
  */
 export async function loadReadableRecordSets(
   deps: Pick<Deps, 'modules' | 'db'>,
@@ -64,8 +65,8 @@ const isCostly = ({text}: SqlCondition) => / join .official. /.test(text)
 const maxValues = 2000
 
 /**
- * Groups queries into batches for a database server, where each statement is costly. The embedded database is faster
- * with short statements, which different readers share.
+ * Groups queries into batches when a database server is used, because each statement is costly there. The embedded
+ * database is faster with short separate statements, which it can reuse for different users.
  */
 function batchQueries(db: Reader, queries: SqlCondition[]): Iterable<SqlCondition[]> {
   if (!isDatabaseServer(db)) return queries.map((query) => [query])

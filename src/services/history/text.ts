@@ -41,7 +41,10 @@ const accessVerbPattern =
 /** The event types that record someone viewing or copying data. */
 export const accessEventTypes = once(() => [...translatedKeys().types].filter((type) => accessVerbPattern.test(type)))
 
-/** Event verbs that apply to any record type. Their text needs only the type's singular name (the message `one`). */
+/**
+ * Event verbs that apply to any record type. Such events need no translation of their own: their description is built
+ * from the verb and the record type's singular name (the message `one`).
+ */
 const genericVerbs = ['added', 'changed', 'removed']
 
 /** Returns the translated description of an event type. */
@@ -110,7 +113,7 @@ const booleanFields = new Set([
 const plainNumbers = /years?$/i
 const instantForm = /^\d{4}-\d\d-\d\dT/
 
-/** Fields that hold a unit's id under another name. */
+/** Fields that hold a unit's id although they are not named `unitId`. */
 const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
 const matterFields = new Set(['joinedToId', 'aboutId'])
 
@@ -123,7 +126,7 @@ export const subjectOfField = (field: string): string | null => {
   return field.endsWith('Id') ? field.charAt(0).toUpperCase() + field.slice(1, -2) : null
 }
 
-/** The ids of records in the fields of a payload, by subject. */
+/** Lists the records that an audit event's fields refer to, as pairs of record type and id. */
 export function listReferencedIds(fields: Record<string, unknown>): [subject: string, id: string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, string][] => {
     const subject = subjectOfField(field)

@@ -68,11 +68,15 @@ export async function loadTimeline(
   }
 }
 
-/** The event limit for a removed record. It is high, because the trail's lists do not show that record's events. */
+/**
+ * The maximum number of events in a removed record's timeline. The limit is high, because the audit trail pages omit
+ * removed records, so the remaining events could not be seen anywhere else.
+ */
 const maxRemovedRecordEvents = 500
 
 /**
- * Loads the timeline of a removed record. Access is checked on the record of type `readAs` that now has the same id.
+ * Loads the history of a removed record. Permissions cannot be checked on a record that is gone, so they are checked on
+ * the record that took over its id. `readAs` is that record's type.
  */
 export async function loadRemovedRecordTimeline(
   deps: Pick<Deps, 'db' | 'modules'>,

@@ -20,9 +20,10 @@ import {accessEventTypes} from './text.ts'
 const accessEventTypesSql = once(() => sql.raw(`'${accessEventTypes().join("', '")}'`))
 
 /**
- * Builds a condition that shows events of viewing or copying a record only to their actor and to the people responsible
- * for the record. Modules name those people with `allow('read', 'Reading', …)`, a condition on the event's columns. For
- * an approval request, they are its author and anyone who may recall it.
+ * Builds the SQL condition that restricts audit events about viewing or copying a record. Such an event is visible only
+ * to the user who caused it and to the people responsible for the record, such as the author of an approval request and
+ * anyone who may recall it. Modules grant this access with `allow('read', 'Reading', …)` and a condition on the event's
+ * columns.
  */
 const restrictAccessEvents = (ability: Ability): Expression<SqlBool> =>
   sql<SqlBool>`(case when event.type not in (${accessEventTypesSql()}) then 1
@@ -67,12 +68,13 @@ export async function listReadableEvents(
   return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
 }
 
-/** How many pages of the newest events `findPageAmongNewest` examines. */
+/** How many pages of the newest events `findPageOfRecentEvents` examines. */
 const newestPages = 4
 
 /**
- * Tries to fill a page from the newest events only, and returns null if too few of them are readable. These events
- * involve few record types, so this avoids resolving a user's access to all the other types.
+ * A fast path that tries to fill one page of the audit trail from the newest events alone. Permissions then need
+ * checking only for the few record types in those events. Returns null if the user may read too few of the events to
+ * fill a page.
  */
 export async function findPageAmongNewest(
   db: Reader,
@@ -210,7 +212,10 @@ export async function readDemoEventTimes(db: Reader, events: EventTable[]): Prom
 export const subjectOfEvent = (db: Reader, id: string) =>
   db.selectFrom('event').select('subject').where('id', '=', id).executeTakeFirst()
 
-/** One more event than a record's page shows. */
+/**
+ * The number of audit events loaded for a record's page. It is one more than the page shows, to detect whether older
+ * events exist.
+ */
 export const maxRecordEvents = 21
 
 /**
@@ -242,7 +247,10 @@ export function createRecordEventsQuery(
     (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: parseEventPayload(body, isSealed)}))
 }
 
-/** Which of these ids belong to readable records with a history, in one query for all kinds. */
+/**
+ * Returns those of the given records that the user may read and that have audit events. One query covers all record
+ * types.
+ */
 export async function findReadableEventSubjects(
   db: Reader,
   subjects: {subject: string; ids: string[]; readable: Expression<string>}[],

@@ -40,7 +40,8 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const before = parseBeforeCursor(ctx.query.before)
   const kinds = recordKinds(deps)
   const page = [toEventFilter(filter), before, pageSize + 1] as const
-  // Users without a role skip the shortcut through the newest events, because their own records rarely fill a page.
+  // Skip the fast path (`findPageOfRecentEvents`) for users without a role. They can read only their own records, so
+  // the newest events would rarely fill a page.
   const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
     (readsMuch && (await findPageAmongNewest(deps.db, caller.ability, kinds, ...page))) ||

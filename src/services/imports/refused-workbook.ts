@@ -37,7 +37,10 @@ export function buildRejectedRowsWorkbook(
   })
 }
 
-/** The columns of the file and the former row number. Each column with problems is followed by one with the reasons. */
+/**
+ * Builds the columns of the workbook of rejected rows: the uploaded file's columns and the original row number. Each
+ * column that has errors is followed by an extra column with the error messages.
+ */
 function buildOutputColumns(
   {headings, columns, cells, sheets}: PlainTable,
   refused: readonly RefusedRow[],

@@ -6,7 +6,8 @@ import {receiveTable, type TableUploadResult} from './upload/upload.actions.ts'
 
 /** Form options for an upload form whose own handler calls `receiveTable`. */
 export const importPreviewOptions = {
-  // Declaring `questions` marks the rendered form as submitted by a person, who then gets a preview.
+  // This form asks no confirmation questions. Declaring `questions` still adds a marker to the rendered form, by which
+  // the server recognises a browser user and shows a preview before importing.
   questions: () => [],
   respond,
 }

@@ -15,8 +15,8 @@ export type RowCheckResult<T> = {
   unmatched?: Problem
   skipped?: Problem
   /**
-   * Set if the row's record already exists: the result of `differingFields`, or true if the row is known to equal the
-   * record.
+   * Set if the row's record already exists. The value lists the fields in which the row differs from the record, or is
+   * true if the two are known to be equal.
    */
   known?: boolean | string[]
   outside?: Message | undefined

@@ -7,8 +7,9 @@ import {type JobLease, renewLease} from './job.store.ts'
 export type RunningJobProgress = {thousandths: number; said: Message | null}
 
 /**
- * The progress of this process's jobs. On the embedded database a job's transaction holds the only writing connection,
- * so until it is over the progress is known only here. Ids are never reused, so one map serves all jobs.
+ * The in-memory progress of the jobs running in this process, by job id. The embedded database has only one write
+ * connection, so progress cannot be saved while a job's own transaction is open. Job ids are never reused, so one map
+ * serves all jobs.
  */
 const progressByJobId = new Map<string, RunningJobProgress>()
 

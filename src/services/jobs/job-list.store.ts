@@ -38,8 +38,8 @@ export const listOwnJobs = (db: Reader, ability: Ability, before: string | null,
 const selectNonSecretJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
 
 /**
- * Counts overdue jobs (due, or with a lease that expired, before `late`) and failed jobs (failed since `since`, or
- * being retried).
+ * Counts overdue and failed jobs. A job is overdue if it was due, or its lease expired, before the time `late`. A job
+ * is counted as failed if it failed after the time `since` or is being retried.
  */
 export async function countProblemJobs(db: Reader, {late, since}: {late: string; since: string}) {
   const counted = selectNonSecretJobs(db)

@@ -14,7 +14,8 @@ type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable
  * that job's id, and that job runs at the earlier of the two times.
  */
 export const scheduleJob = (db: Planner, plan: JobPlan): Promise<string> =>
-  // Retry only outside a transaction, where the slot prevents duplicates. A transaction is retried as a whole.
+  // Retry on a lock conflict only if the job has a deduplication key (`slot`), so that a retry cannot queue it twice.
+  // Inside a transaction, the whole transaction is retried instead.
   plan.slot && !db.isTransaction ? retryOnLockConflict(() => insertJob(db, plan)) : insertJob(db, plan)
 
 async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
@@ -68,7 +69,10 @@ export type ClaimedJob = Pick<JobTable, 'id' | 'kind' | 'payload' | 'accountId' 
 
 type Db = Kysely<Database>
 
-/** Takes the next job of these kinds that is due, or whose holder's lease has expired; null when there is none. */
+/**
+ * Claims the next job of these types that is due, or that another worker abandoned (its lease has expired). Returns
+ * null if there is no such job.
+ */
 export async function claimNextJob(
   db: Db,
   kinds: string[],

@@ -8,8 +8,8 @@ const jobStates = ['waiting', 'running', 'done', 'failed'] as const
 export type JobState = (typeof jobStates)[number]
 
 /**
- * The stored result of a job. The job's page shows the message `said` and a link to the local path `location`, labelled
- * `open`. Other properties are for the job's own use.
+ * The stored result of a job. The job's page displays three properties: `said` is the result message, `location` is the
+ * local path to link to, and `open` is the link's label. Other properties are for the job's own use.
  */
 export type JobResult = {location?: string; open?: Message; said?: Message; [more: string]: unknown}
 

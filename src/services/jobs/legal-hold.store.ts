@@ -30,7 +30,10 @@ export type LegalHoldTable = {
   version: number
 }
 
-/** The holds in force that may concern records of a kind, whoever placed them. */
+/**
+ * Lists the active legal holds (orders not to delete data) that may apply to records of this type. Holds on a person
+ * are always included.
+ */
 export const listActiveLegalHolds = (db: Reader, kind: string): Promise<LegalHoldTable[]> =>
   db
     .selectFrom('legalHold')

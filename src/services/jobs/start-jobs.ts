@@ -78,7 +78,7 @@ export async function scheduleNightlyJobsNow(deps: Deps): Promise<void> {
     await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt: addMs(now, at - kinds.length)})
 }
 
-/** A sleep that `ring` ends early. */
+/** Creates a sleep function that can be woken early by calling the returned `ring` function. */
 function createInterruptibleSleep(closing: AbortSignal) {
   let answer = () => {}
   return {

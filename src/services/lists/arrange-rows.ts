@@ -1,8 +1,8 @@
-// Selects, sorts and counts the rows of a list in memory. The rows are already limited to what the reader may see.
+// Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
 import {type Arrangement, columnsInUse} from './arrangement.ts'
 import {hiddenValue, isKnownGroupKey, type ListColumn, listGroupKey, sortValues} from './list-column.ts'
 
-/** What a list declares so that it can be sorted and counted. */
+/** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
 export type ListSource<Row> = {
   columns: readonly ListColumn<Row>[]
   /**
@@ -45,10 +45,16 @@ export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isD
   return [...values, null].flatMap((value) => byValue.get(value) ?? [])
 }
 
-/** `sums` has one number for each summed column. `groups` divides the group by the next counted column. */
+/**
+ * The totals for a group of rows that share one value. `sums` has one total for each column marked `summed`. `groups`
+ * holds the subgroups, if the rows are also grouped by a second column.
+ */
 export type CountedGroup = {key: string; count: number; sums: number[]; groups: CountedGroup[]}
 
-/** Counts rows by up to two columns. The returned group stands for all rows, and its key is empty. */
+/**
+ * Groups rows by up to two columns and counts each group. The result is the root group, which holds the grand total and
+ * has an empty key.
+ */
 export function countRows<Row>(
   rows: readonly Row[],
   [column, ...further]: readonly ListColumn<Row>[],

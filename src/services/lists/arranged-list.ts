@@ -30,7 +30,10 @@ type ListModel = {
   columns?: readonly {name?: string | null}[]
 }
 
-/** The parameter that pages through an arranged list. Its value is the number of rows before the page. */
+/**
+ * The query parameter for paging through a list that is sorted or filtered in memory. Its value is the number of rows
+ * to skip.
+ */
 const skipParameter = 'skip'
 
 /**
@@ -70,7 +73,10 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
 
   return {
     rows: all?.slice(skipped, skipped + pageSize) ?? null,
-    /** The number of rows on all pages, or null if the list reads its page as usual. */
+    /**
+     * The number of rows on all pages. Null if no in-memory sorting, grouping or filtering was requested, in which case
+     * the rows were not loaded here.
+     */
     total: all?.length ?? null,
     /** The current sorting and counting as query parameters, for links that `complete` does not update. */
     parameters: arrangementParameters(arrangement),

@@ -7,9 +7,9 @@ import {type ListColumn, listGroupLabel} from './list-column.ts'
 import type {Sheet, SheetQuery} from './sheet.ts'
 
 /**
- * Builds a list's export with the requested sorting or counting. `build` creates the sheet from the arranged rows, or
- * from the list's usual query if passed null. A counted list exports the counts instead of the rows, with that sheet's
- * name and audit event.
+ * Builds a list's export with the sorting or grouping that the user chose on the page. `build` creates the sheet from
+ * the sorted rows; if passed null, it must load the rows itself. If the user asked for counts by group, the export
+ * contains those counts instead of the rows, but keeps the file name and audit event from `build`.
  */
 export async function arrangeSheet<Row>(
   source: ListSource<Row>,
@@ -48,7 +48,10 @@ const figureCells = <Row>({count, sums}: CountedGroup, summed: readonly ListColu
   ...sums.map((sum, index) => (summed[index]?.kind === 'money' ? sum / 100 : sum)),
 ]
 
-/** One line for each combination of values and no subtotals, so that Excel can filter and pivot the sheet. */
+/**
+ * Builds the exported counts with one row for each combination of grouped values. There are no subtotal rows, so that
+ * Excel can filter and pivot the sheet.
+ */
 function countLines<Row>(
   group: CountedGroup,
   [column, ...further]: readonly ListColumn<Row>[],

@@ -34,7 +34,7 @@ export function arrangementModel<Row>(view: ArrangedView<Row>) {
   const {countBy} = arrangement
   const isCounted = countBy.length > 0
   const sortLinks = source.columns.map((column) => [column.name, sortLink(view, column)] as const)
-  // When two columns are counted already, a further choice replaces the second.
+  // Rows can be grouped by at most two columns. Choosing another column then replaces the second one.
   const keptColumns = countBy.slice(0, maxCountedColumns - 1)
   const countLinks = source.columns
     .filter((column) => !column.sortOnly && !countBy.includes(column))
@@ -85,7 +85,10 @@ export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<
   }
 }
 
-/** One chip for each part of the arrangement. A chip links to the list without that part. */
+/**
+ * Builds one removable filter chip for each active sort, grouping or group filter. Clicking a chip opens the list
+ * without that setting.
+ */
 export function arrangementChips<Row>({arrangement: {sort, countBy, selections}, linkTo, t}: ArrangedView<Row>) {
   const sortLabel = sort && t(sort.isDescending ? 'list.sortedDown' : 'list.sortedUp', {column: sort.column.label})
   return [

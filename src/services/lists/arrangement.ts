@@ -1,5 +1,6 @@
-// An arrangement is how the reader has asked for a list: sorted by a column, counted by one or two columns, or narrowed
-// to the rows behind a count. The address holds it, as in `?sort=-dueOn&countBy=agency,state&is.severity=high`.
+// An arrangement is a user's view settings for a list: the column to sort by, up to two columns to group and count by,
+// and filters that show only the rows of one group. The settings are in the URL, as in
+// `?sort=-dueOn&countBy=agency,state&is.severity=high`.
 import type {ListColumn} from './list-column.ts'
 
 export type ListQueryParameters = Readonly<Record<string, string>>
@@ -7,7 +8,7 @@ export type ListQueryParameters = Readonly<Record<string, string>>
 export type Arrangement<Row> = {
   sort: {column: ListColumn<Row>; isDescending: boolean} | null
   countBy: ListColumn<Row>[]
-  /** Only the rows that are in all of these groups are listed or counted. */
+  /** Filters of the form 'this column has this value'. A row is listed or counted only if it matches all of them. */
   selections: {column: ListColumn<Row>; key: string}[]
 }
 

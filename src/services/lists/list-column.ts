@@ -13,13 +13,19 @@ export type ListColumn<Row> = {
   label: string
   /** Must return `hiddenValue` where the reader may not see the value, because a row's position would reveal it. */
   value(row: Row): ColumnValue
-  /** Dates are counted by fiscal year, and money is given in satang. Values without a kind are texts. */
+  /**
+   * The type of the column's values; text if omitted. Dates are grouped by fiscal year when rows are counted. Money
+   * values are in satang (1/100 baht).
+   */
   kind?: 'day' | 'number' | 'money'
   /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
   valueLabel?(value: string): string
   /** The order of text values that have one, such as levels or states. Other values follow alphabetically. */
   order?: readonly string[]
-  /** The column is not offered for counting, because nearly every row has its own value, as with names and amounts. */
+  /**
+   * If true, users can sort by this column but not group by it. Use this where nearly every row has a different value,
+   * as with names and amounts.
+   */
   sortOnly?: boolean
   /** The counts also show the sum of this column, which must be a number or money. */
   summed?: boolean

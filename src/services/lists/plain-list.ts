@@ -25,8 +25,8 @@ import type {ListDefinition} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
 
 /**
- * A column of a plain list. With `isDay`, `of` returns a stored date, which the page formats and the workbook writes as
- * a date cell.
+ * A column of a list built with `plainList`. The function `of` returns a row's cell value. If `isDay` is set, that
+ * value is a stored date, which the page formats and the workbook writes as a date cell.
  */
 type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
   of(item: Item, reader: PageReader): ReturnType<Column<Item>['of']>

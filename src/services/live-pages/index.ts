@@ -38,13 +38,17 @@ export type LivePageRequest = {
 export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | null>) & {
   counts?: RecordSource
   /**
-   * The records counted by a page that also has content independent of them. Used instead of `counts`; the page adds
-   * its own note about unrecorded periods.
+   * The source of the records that part of the page reports on. Use this instead of `counts` if the page also has
+   * content that does not depend on those records. The page must then add its own note about periods that have no
+   * records in Mukda.
    */
   alsoCounts?: RecordSource
 }
 
-/** Wraps a page that counts records, so that a year before the records begin shows a note instead of figures. */
+/**
+ * Wraps a report page whose figures are counted from records. For a year before the office began keeping those records
+ * in Mukda, the page shows an explanatory note instead of figures.
+ */
 export const withRecordCoverage = (counts: RecordSource, page: LivePage): LivePage =>
   Object.assign(
     async (context: LivePageRequest) => {

@@ -24,7 +24,8 @@ export async function loadMailAddresses(db: Reader, accountIds?: readonly string
 
 /** The id of the open account that has confirmed this address; null when none has, or several share it. */
 export async function accountOfConfirmedAddress(db: Reader, address: string): Promise<string | null> {
-  // Only ASCII is lower-cased, because the Kelvin sign would otherwise match somebody's 'k'.
+  // Lower-case ASCII letters only. `toLowerCase` turns the Unicode Kelvin sign into 'k', so a look-alike address could
+  // match another user's address.
   const folded = address.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase())
   const [one, other] = await selectConfirmedAddresses(db).where('address', '=', folded).limit(2).execute()
   return one && !other ? one.accountId : null

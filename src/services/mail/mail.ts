@@ -38,7 +38,8 @@ export const serverFailureReasons = ['down', 'silent', 'tls', 'signIn', 'token',
 /** Why a mail was not sent; its text is the message `mail.why.<why>`. */
 export type MailFailureReason =
   | (typeof serverFailureReasons)[number]
-  // `policy` is not a server failure, because a server that refuses to relay still accepts email for its own domain.
+  // `policy` means that the server refused the email by a rule, such as a ban on relaying. It is not one of the
+  // failures that block all email, because such a server still accepts email for its own domain.
   | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 

@@ -53,7 +53,8 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const about = aboutTest(accountId)
       await deleteMailForRecords(tx.db, about.subject, [accountId])
-      // `secret` keeps the test off the list of unreached people; its result is shown beside the form.
+      // Marking the test email `secret` keeps it out of the list of recipients with undelivered email. The test's
+      // result is shown beside the form instead.
       await queueMail(tx, deps, {
         to: {accountId, address: email},
         about,

@@ -60,7 +60,8 @@ export async function openSmtpConnection(
   })
   const failed = (error: Error) => {
     const failure = classifySmtpError(error)
-    // Discard the cached token, because it would not include a permission that is granted later.
+    // After a rejected sign-in, discard the cached OAuth token. If an administrator then grants the missing permission,
+    // only a new token will include it.
     if (oauth && failure.why === 'signIn') clearCachedMailToken(oauth)
     return failure
   }

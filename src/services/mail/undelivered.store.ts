@@ -49,7 +49,10 @@ export async function findAccountMailFailure(db: Reader, accountId: string) {
   return last && last.state !== 'dropped' ? last.why : null
 }
 
-/** Retries waiting and failed mail now, with a new deadline: all of it, or what goes to one account's address. */
+/**
+ * Makes waiting and failed emails due now and restarts their retry period. With `accountId`, only the emails to that
+ * account are retried.
+ */
 export async function retryUnsentMail(db: Writer, now: string, accountId?: string): Promise<void> {
   const all = db
     .updateTable('mail')

@@ -6,7 +6,7 @@ declare module '#core' {
   }
 }
 
-/** Those who may confirm a mandate. */
+/** The roles that may confirm a mandate (an order that lets someone decide on another person's behalf). */
 const mandateConfirmerRoles = ['governor', 'deputy-governor', 'head-of-office'] as const
 const mandateRecorderRoles = ['governor', 'front-office', 'head-of-office'] as const
 

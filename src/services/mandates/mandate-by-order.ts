@@ -1,4 +1,5 @@
-// Mandates given by an order in this system: the order creates them, and only another order ends them.
+// Mandates (authority to decide on another person's behalf) that come from a personnel order stored in Mukda. The order
+// creates them, and they cannot be revoked by hand, only by another order.
 import {cachedQuery, hasChangedFields, loadRecordEvents, type Reader, readInBatches, type Tx, type Writer} from '#core'
 import {
   buildAccountAlert,
@@ -99,7 +100,8 @@ export async function endMandatesOfOfficials(
  */
 export async function restoreMandate(tx: Tx, row: MandateTable, officialId: string): Promise<void> {
   const history = await loadRecordEvents(tx.db, 'Mandate', row.id)
-  // Find the first of the end events, because correcting the date may have ended the mandate more than once.
+  // Correcting the official's leaving date can end the same mandate again, so the history may hold several 'ended'
+  // events in a row. Find the earliest of them.
   const ending = history[history.findIndex(({payload}) => payload?.after?.officialId !== officialId) - 1]
   const [ofOrder] = row.orderId ? await loadRecordEvents(tx.db, 'Order', row.orderId, 1) : []
   if (
@@ -146,6 +148,9 @@ const queryMandatesInPeriod = cachedQuery(
       .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', from)])),
 )
 
-/** Mandates over the offices of some units that are in force on some day of a period. */
+/**
+ * Lists the mandates to act for an office holder of the given units that are in force on at least one day of the
+ * period.
+ */
 export const mandatesBetween = (db: Reader, unitIds: readonly string[], from: Day, to: Day): Promise<MandateTable[]> =>
   queryMandatesInPeriod(db, {unitIds, from, to})

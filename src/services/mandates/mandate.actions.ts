@@ -49,7 +49,10 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** The units whose approval requests reach an office of this unit: the unit itself and those that report to it. */
+/**
+ * Returns the ids of a unit and of all units that report to it. These are the units whose approval requests go to this
+ * unit's office holders.
+ */
 export async function loadUnitsUnderOffice(
   {db, today}: Tx,
   {modules}: Pick<Deps, 'modules'>,
@@ -86,8 +89,8 @@ export async function endMandate(
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
   if (lastDay && (lastDay < row.fromDay || lastDay > (row.toDay ?? lastDay)))
     throw invalidField('lastDay', 'mandate.problem.lastDay')
-  // An end date that has not passed only shortens the period, so the mandate can still be revoked immediately until
-  // then.
+  // If the last day is today or later, only shorten the mandate's period instead of marking it as ended. Until that
+  // day, the mandate can then still be revoked with immediate effect.
   const end = lastDay && lastDay >= tx.today ? {toDay: lastDay} : {endedOn: lastDay ? addDays(lastDay, 1) : tx.today}
   // No alert is raised when post holders revoke authority that is their own.
   const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await buildMandateEndAlert(tx, row)

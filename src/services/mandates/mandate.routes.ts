@@ -114,7 +114,7 @@ async function validateMandateAccount({db}: Deps, name: string | undefined) {
 async function loadPageContext(ctx: Ctx, deps: Deps): Promise<MandatePageContext> {
   const {caller, lang} = ctx.state
   const today = deps.clock.today()
-  // The early date includes closed units, which an older order may name.
+  // Passing the earliest possible date also returns units that have since closed. An older order may still name them.
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
   return {caller, lang, today, units, kinds: await loadApprovalKinds(deps.modules), t: translatorFor(ctx)}
 }

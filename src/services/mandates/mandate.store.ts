@@ -33,7 +33,10 @@ const withName = (db: Reader) =>
 
 export type MandateRow = MandateTable & {accountOwner: string}
 
-/** All mandates over the offices of a unit, or given to an official; latest first. */
+/**
+ * Lists mandates, latest first. `unitId` limits them to mandates to act for that unit's office holders, and
+ * `officialId` to mandates granted to that official.
+ */
 export const listMandates = cachedQuery((db, {unitId, officialId}: {unitId?: string; officialId?: string}) =>
   withName(db)
     .$if(unitId !== undefined, (query) => query.where('mandate.unitId', '=', unitId ?? ''))
@@ -58,7 +61,10 @@ export const visibleMandate = (db: Reader, ability: Ability, id: string): Promis
 
 export type OfficeUnit = {id: string; label: string; province: boolean}
 
-/** Units open on a day: the province first, then agencies, then their parts, each with its agency's name. */
+/**
+ * Lists the units that are not closed on the given date: the province first, then agencies, then subunits. A subunit's
+ * label includes its agency's name.
+ */
 export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]> {
   const rows = await db
     .selectFrom('unit')

@@ -4,7 +4,8 @@ import {listMandates} from './mandate.store.ts'
 import {mandatePath, mandateState} from './mandate.ts'
 
 /**
- * Mandates as a responsibility in a handover. There is no `pass`, because only a new order can authorise a successor.
+ * Lists a person's mandates among the responsibilities in a handover. Mandates have no transfer function (`pass`),
+ * because only a new order can authorise a successor.
  */
 const mandate: ResponsibilityKind = {
   label: 'mandate.nav',

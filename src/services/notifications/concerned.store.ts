@@ -22,7 +22,11 @@ export const listPendingNoticeChanges = (db: Reader): Promise<Change[]> =>
 export const deleteNoticeChanges = (db: Deps['db'], changes: readonly Change[]) =>
   inBatches(pluckIds(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
 
-/** Roles with holders in each agency or committee. Holders of other roles are few, so they are always checked. */
+/**
+ * Roles that many people hold, because every agency or committee has them. These people are checked for new tasks only
+ * if a change involves their agency or committee. People with any other role are few, so they are checked after every
+ * change.
+ */
 const widelyHeldRoles: readonly Role[] = [
   'unit-head',
   'agency-hr-clerk',
@@ -32,7 +36,10 @@ const widelyHeldRoles: readonly Role[] = [
   'committee-member',
 ]
 
-/** Beyond this many records it is cheaper to check everybody who has a role. */
+/**
+ * The maximum number of changed records to inspect for affected users. With more records, it is cheaper to check every
+ * user who has a role for new tasks.
+ */
 const maxRecords = 500
 
 /**

@@ -19,7 +19,10 @@ export const defaultNoticePreferences: NoticePreferences = {
   other: 'day',
 }
 
-/** All that a notification may reveal of a waiting item. `label` is a message key, and null for a secret. */
+/**
+ * The only details that a notification may reveal about a pending task. `label` is a message key, or null if the task
+ * is secret.
+ */
 export type NoticeItem = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
 /** A pending task, reduced to what notifications need. `key` is an opaque id that is unique among the user's items. */
@@ -52,7 +55,8 @@ export function selectItemsToNotify(
   const wanted = all.filter((it) => paceOf(it) !== 'never')
   const fresh = wanted.filter((it) => isNews(it, known))
   const dueNews = fresh.filter((it) => due.includes(paceOf(it)))
-  // A mail that is sent only because of unlisted items must itself be secret.
+  // The existence of `unlisted` tasks must stay hidden. If only such tasks triggered this email, mark the email as
+  // secret so that the administrator's pages do not show it.
   const secret = dueNews.every(({unlisted}) => unlisted)
   if (before === null && dueNews.length === 0) return {news: [], still: [], known: null, secret}
   const news = before === null ? fresh : dueNews

@@ -36,12 +36,16 @@ export async function collectPendingNoticeItems(
 const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
-/** Strips an item of personal data. A deadline adds an item of its own when it is near, and again when it is late. */
+/**
+ * Converts a task to notification items without personal data. A task with a deadline yields an extra item when the
+ * deadline is near, and another when it is overdue, so that the user is reminded each time.
+ */
 function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day): PendingNoticeItem[] {
   if (it.notice === 'none') return []
   const day = it.dueOn ?? null
   const today = clock.today()
-  // A count's link changes with what is counted, so the link is not part of its key.
+  // A summary task, such as '3 requests are waiting', links to different pages as its items change. Leave the link out
+  // of its key, so that it is still recognised as the same task.
   const which = it.count === undefined ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)

@@ -12,7 +12,10 @@ const areas = {th: once(() => readMessageAreas('th')), en: once(() => readMessag
 const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
-/** A label cut off at its first placeholder, unless `notice.bare` has a better text for it. */
+/**
+ * Returns a task's label without any record data. Uses the text under `notice.bare` if one exists, and otherwise cuts
+ * the normal label off at its first placeholder.
+ */
 function labelWithoutValues(key: string, lang: Lang): string {
   const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
   if (typeof message !== 'string') return ''

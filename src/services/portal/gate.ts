@@ -22,8 +22,8 @@ export function assertNotRateLimited(ctx: Ctx, seconds: number): void {
 }
 
 /**
- * Runs calls one by one, each followed by a pause nine times as long (at most `longestRestMs`), so that they take about
- * a tenth of the time.
+ * Creates a queue that runs calls one at a time. After each call it pauses nine times as long as the call took (at most
+ * `longestRestMs`), so that public submissions use only about a tenth of the server's time.
  */
 function createThrottledQueue() {
   let free: Promise<unknown> = Promise.resolve()
@@ -43,7 +43,10 @@ export function createSubmissionGate({keys, clock}: Pick<Deps, 'keys' | 'clock'>
   const patient = createTwoLevelLimiter({most: 10, seconds: 300}, {most: 200, seconds: 10})
   const hasty = createTwoLevelLimiter({most: 5, seconds: 600}, {most: 20, seconds: 180})
   const inTurn = createThrottledQueue()
-  /** Used tickets, each remembered until it would have expired anyway. */
+  /**
+   * The one-time form tokens (tickets) that have already been submitted. Each is remembered until it expires, so that
+   * it cannot be reused.
+   */
   const spent = new Map<string, number>()
 
   function ticketIn({state: {body}}: Ctx, now: number) {

@@ -38,7 +38,10 @@ import {createRateLimiter, createTwoLevelLimiter} from './rate-limiter.ts'
 import {receiptHash} from './receipt-code.ts'
 import {createVisitCookie, type PortalVisit} from './visit.ts'
 
-/** Something that a sender adds later: how to store it, and the message shown afterwards. */
+/**
+ * A follow-up that a member of the public adds to their submission: the function that stores it, and the confirmation
+ * message to show.
+ */
 type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type PortalHandlers<S extends PortalSender> = {
@@ -102,7 +105,10 @@ export function portalRoutes<S extends PortalSender, F extends Fields>(
   followUpRoutes(router, deps, handlers, visiting)
 }
 
-/** Refuses a flood cheaply, without a query or a rendered page. */
+/**
+ * Rejects a request that is over the rate limit without querying the database or rendering a page, so that a flood of
+ * requests costs little.
+ */
 function respondTooManyRequests(ctx: Ctx, seconds: number): void {
   const message = translatorFor(ctx)('door.turnedAway')
   ctx.status = 429

@@ -52,8 +52,9 @@ export const portalFileFields = (megabytes: number, isSecret: boolean): Fields =
 })
 
 /**
- * Prepares the uploads of a sender whose identity is secret, and the flash message. If the sender declares that the
- * files identify them, no file is marked `isClean`.
+ * Prepares the uploads of a sender whose identity is secret, and builds the confirmation message. `isClean` marks a
+ * file as free of identifying data. If the sender declares that the files identify them, the flag is cleared on every
+ * file.
  */
 export function prepareSecretSenderFiles(body: RequestState['body'], sent: readonly CleanedUpload[]) {
   const {showsWriter} = parseFields({showsWriter: showsWriterField}, body)

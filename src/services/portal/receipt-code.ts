@@ -29,7 +29,8 @@ const characterByThaiKey = new Map(
 export function fromThaiKeyboard(typed: string): string {
   if (/[a-z]/i.test(typed) || !/[ก-์]/.test(typed)) return typed
   const read = (text: string) => text.replace(/\D/g, (key) => characterByThaiKey.get(key) ?? '')
-  // The Thai layout's 3 key produces a dash, but a dash from the number pad is a separator, so both are tried.
+  // A dash is ambiguous. On the Thai layout the '3' key types a dash, but the user may also have typed a real separator
+  // on the number pad. Try both readings, and take the one that gives a 20-character code.
   return [typed, typed.replaceAll('-', '')].map(read).find(({length}) => length === 20) ?? typed
 }
 

@@ -7,7 +7,10 @@ import type {RegisterNumberTable} from './tables.ts'
 
 type NumberHolder = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
 
-/** The paths of the readable records that have these numbers, by the id of the number's row. */
+/**
+ * Returns the URL path of the document behind each register entry, keyed by the entry's id. Documents that the user may
+ * not read are omitted.
+ */
 export async function loadNumberedDocumentPaths(
   {db, modules}: {db: Reader; modules: Deps['modules']},
   ability: Ability,

@@ -44,7 +44,8 @@ export const registers: Module = {
             `${lang === 'th' ? nameTh : nameEn} ${year}`,
           ]),
         ),
-      // The label is left out of the history; the register's page shows it to those who may read that document.
+      // An entry's `label` is the subject of the numbered document, so it is hidden in the register's history. The
+      // register's page shows it only to users who may read that document.
       fields: () => (field) => field !== 'label',
     },
   },

@@ -125,7 +125,10 @@ export const buildRegisterNumberRow = ({id, unitId}: RegisterTable, number: numb
   version: 1,
 })
 
-/** Asserts that a number can be issued late, which requires that it was skipped after Mukda took over the register. */
+/**
+ * Asserts that a number lower than the register's last number can still be issued. This is allowed only for a number
+ * that was skipped after the office began keeping the register in Mukda.
+ */
 function assertNumberWasSkipped(register: RegisterTable, number: number): void {
   if (number > register.lastNumber)
     throw invalidField('number', 'register.problem.notPassed', {number, last: register.lastNumber})
@@ -133,7 +136,10 @@ function assertNumberWasSkipped(register: RegisterTable, number: number): void {
     throw invalidField('number', 'register.problem.beforeBegun', {number, last: register.begunAfter})
 }
 
-/** The refusal of a number that is taken; it names the document to those who may see it. */
+/**
+ * Builds the error for a document number that is already in use. The error names the document with that number only if
+ * the user may read it.
+ */
 async function buildNumberInUseRefusal(
   tx: Tx,
   {modules}: Pick<Deps, 'modules'>,
@@ -159,8 +165,8 @@ async function buildNumberInUseRefusal(
 }
 
 /**
- * Stores a number of another office's register, as typed from its document.
- * @throws Refusal invalid at `number`: a document with that number is here already
+ * Stores the number of a document that was issued outside Mukda, as copied from the document.
+ * @throws Refusal invalid at `number` if a document with that number is already recorded
  */
 export async function recordOutsideNumber(
   tx: Tx,

@@ -1,5 +1,6 @@
-// Numbers copied from documents issued outside Mukda. The province's own paper orders also count as used in its order
-// register. This is calculated when the register is read, so that a mistyped number blocks nothing once corrected.
+// Stores the numbers of documents issued outside Mukda. If the province itself issued such an order on paper, its
+// number must be treated as used in the province's order register. The number is not copied into the register but
+// looked up on each read, so correcting a mistyped number frees it at once.
 import type {Reader, Writer} from '#core'
 import {numberKey} from '#thai'
 import {formatDocumentNumber, isSameIssuer, orderRegister} from './register.ts'

@@ -35,7 +35,11 @@ export async function createYearRegisters(tx: Tx, provinceId: string, year: numb
   }
 }
 
-/** Reserves numbers: they are skipped until they are given or released. @returns the numbers */
+/**
+ * Reserves the next `count` document numbers. Automatic numbering skips them, and each can later be assigned to a
+ * document or released.
+ * @returns the reserved numbers
+ */
 export async function reserveNumbers(
   tx: Tx,
   registerId: string,

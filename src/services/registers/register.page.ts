@@ -18,7 +18,9 @@ export const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf
 type RegisterListData = {
   rows: readonly RegisterRow[]
   counts: ReadonlyMap<string, ReadonlyMap<string, number>>
-  /** The year whose registers can still be started by this reader; null when there is none. */
+  /**
+   * The year for which this user may create the missing document number registers, or null if there is no such year.
+   */
   toBegin: number | null
 }
 
@@ -64,7 +66,7 @@ type RegisterPageData = {
   state: NumberState | null
   below: number | null
   more: boolean
-  /** The path of each number's document, as far as this reader may see it. */
+  /** The URL path of each numbered document that the user may read, keyed by the id of its register entry. */
   hrefs: ReadonlyMap<string, string>
   history: RecordTimeline
 }

@@ -14,8 +14,8 @@ const withKind = (db: Reader) =>
     .select(['registerKind.code', 'registerKind.nameTh', 'registerKind.nameEn'])
 
 /**
- * Returns the next `count` unused numbers. Entries above `lastNumber` exist only if a starting number that was too high
- * has been corrected.
+ * Returns the next `count` unused document numbers. Numbers above `lastNumber` are normally all free. Some may be in
+ * use if the register was started at too high a number and that number was later lowered, so those are skipped.
  */
 export async function findNextFreeNumbers(
   db: Reader,

@@ -67,7 +67,8 @@ export async function typedNumberQuestions(
   const running = runningNumber(typed)
   const register = running && (await findRegisterForYear(db, registerKey, running.year))
   if (!running || !register || running.number <= register.lastNumber + maxUsualGap) return []
-  // A register without entries cannot know how far the office's own numbering has reached.
+  // Do not warn about a gap if the register has no entries yet, because Mukda then does not know which number the
+  // office has reached on paper.
   if (!(await hasRegisterEntries(db, register.id))) return []
   const values = {number: running.number, last: register.lastNumber}
   return [{key: typed.cited ? 'register.farAheadCited' : 'register.farAhead', values}]

@@ -52,8 +52,8 @@ export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array)
 export type SealedEventDifference = {event: string; problem: 'altered' | 'removed' | 'inserted' | 'reordered'}
 
 /**
- * Compares the current leaves with the sealed digests. An event counts as reordered if its digest was sealed under
- * another id, which no longer has that digest.
+ * Compares the audit events as they are now with the digests stored when they were sealed, and lists the differences.
+ * An event is reported as reordered if its digest has moved to it from another event id.
  */
 export function compareSealedLeaves(
   sealed: ReadonlyMap<string, string>,

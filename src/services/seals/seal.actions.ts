@@ -79,7 +79,10 @@ export async function sealTrail(deps: SealDeps): Promise<Seal> {
   return sealTrail(deps)
 }
 
-/** Seals the events that a verification has found to be genuine, but committed late. */
+/**
+ * Creates seals (signed checkpoints) for audit events that were committed only after their id range had been sealed.
+ * Pass only events that trail verification has found to be genuine.
+ */
 export async function sealLateEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
   for (let at = 0; at < ids.length; ) {
     const last = await newestSeal(deps.db)
@@ -93,8 +96,9 @@ export async function sealLateEvents(deps: SealDeps, ids: readonly string[]): Pr
 }
 
 /**
- * Returns the printable short form of the first seal that covers this id, creating the seal if needed. Returns null
- * instead of creating a seal inside a transaction or after a clock jump.
+ * Returns the one-line printable form of the first audit trail seal (signed checkpoint) that covers this id, and
+ * creates the seal if none exists yet. A seal cannot be created inside a transaction or after a clock jump, so the
+ * result is then null.
  */
 export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<string | null> {
   const known = await firstSealAfter(deps.db, id)
@@ -105,8 +109,9 @@ export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<s
 }
 
 /**
- * Records an event for each earlier signing key, after the keys were lost and replaced. The events' MACs use the new
- * keys, so the earlier signatures remain trusted.
+ * Keeps old audit trail seals verifiable after the installation's keys were lost and replaced. It records one audit
+ * event for each old public signing key. These events are authenticated with the new keys, so verification can trust
+ * the old keys that they name.
  */
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
   for (const {publicKey} of await signingKeys(tx.db))

@@ -69,8 +69,8 @@ const recipientWithdrawal = sealRecipients.withdrawal({
   version: 'none',
   async apply(tx, recipient, {reason}: ReasonOnlyInput, {deps}) {
     await sealRecipients.remove(tx, recipient, 'removed', {reason})
-    // Notify the removed recipient, because anyone planning to rewrite the trail would first stop the seals from being
-    // sent.
+    // Tell the recipient that they will no longer be emailed the audit trail's seals (signed checkpoints). Someone who
+    // plans to tamper with the trail would first remove the recipients, so a removal must not go unnoticed.
     const t = translator('th')
     const text = t('seal.mail.removed', {name: tx.actor.name})
     if (isMailEnabled(deps))

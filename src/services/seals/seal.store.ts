@@ -11,8 +11,8 @@ export const keyRetiredEventType = 'trail.key.retired'
 export const trailVerificationSubject = {subject: 'Seal', subjectId: 'verification'}
 
 /**
- * Builds the query for a subject's readable ids. The ids come from the events, so that a removed recipient's history
- * stays visible in the trail.
+ * Creates the `readable` query for a record type related to audit trail seals, such as `SealRecipient`. The ids are
+ * taken from audit events rather than from the type's table, so that the history of a deleted recipient stays visible.
  */
 export const readableSealSubjectIds =
   (subject: string): RecordKind['readable'] =>
@@ -76,8 +76,8 @@ export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Arr
   (await db.selectFrom('trailSeal').select('leaves').where('number', '=', number).executeTakeFirstOrThrow()).leaves
 
 /**
- * Extracts the ids of a seal's late events. Avoids `JSON.parse`, because verification must continue even if the column
- * is corrupt.
+ * Extracts the event ids from a seal's `lateIds` column, which lists events committed after their id range had been
+ * sealed. Avoids `JSON.parse`, because verification must continue even if the column is corrupt.
  */
 export const parseLateEventIds = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
   lateIds?.match(/\w{26}/g)?.slice(0, sealBatchSize) ?? []

@@ -35,8 +35,8 @@ export type SealTable = Seal & {
    */
   leaves: Uint8Array
   /**
-   * The seal's MAC, set if all its events had valid MACs. Verification then checks this MAC instead of each event's MAC
-   * and the signature.
+   * The seal's message authentication code (MAC), set only if every covered event had a valid MAC at sealing time.
+   * Verification can then check this one MAC, and skip both the events' MACs and the seal's signature.
    */
   mac: string | null
 }

@@ -47,12 +47,18 @@ export type TrailVerification = {
   sealedSince: string | null
   /** The ids of genuine events that were committed after their id range was sealed, and are not in any seal yet. */
   late: string[]
-  /** The ids of late events that have been sealed, but only after the seal passed as `against`. */
+  /**
+   * The ids of events that the externally kept seal (`against`) does not vouch for, because they were committed late
+   * and only a later seal covers them.
+   */
   sealedLate: string[]
 }
 
 type Options = {
-  /** A seal that was kept outside the database. */
+  /**
+   * A copy of a seal that was kept outside the database, for example in an email. The trail is checked against it, to
+   * detect a rewrite of both the events and the stored seals.
+   */
   against?: SealReference
   /** The modules whose records are checked for having an audit event. */
   modules?: Deps['modules']
@@ -183,8 +189,8 @@ async function verifySeal(walk: VerificationState, seal: SealRow, events: Stored
   const isTrusted = walk.trustedKeys.includes(seal.publicKey) && hasValidSealSignature(seal)
   if (!isTrusted) report(walk, [buildSealIssue(seal, 'seal-unsigned')])
   if (!isTrusted || !hasItsRoot) return reportSealDifferences(walk, seal, events)
-  // Late events always need a valid MAC, whatever their age, because only the MAC distinguishes them from inserted
-  // events.
+  // An event that was committed after its id range was sealed looks just like one inserted by an attacker, except for
+  // its MAC. Such events therefore always need a valid MAC, however old they are.
   report(walk, findForgedEvents(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
   return leaves
 }

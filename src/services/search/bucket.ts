@@ -19,14 +19,17 @@ export function calculateSearchBucket(day: Day, id: string): number {
   return firstBucketOf(day) + (spread & (bucketsPerDay - 1))
 }
 
-/** A cursor in a packed list: `shelf` is the current bucket, `at` the offset of the next. */
+/**
+ * A read position in a compressed list of search bucket numbers. `shelf` is the current bucket number, and `at` is the
+ * byte offset of the next one.
+ */
 type ListCursor = {bytes: Uint8Array; at: number; shelf: number}
 
 const endOfList = 2 ** 30 - 1
 
 /**
- * Advances a cursor to the bucket `until`, incrementing the match count of each bucket that has exactly `had` matches
- * so far. Returns how many counts were incremented.
+ * One step of intersecting bucket lists. Reads one trigram's list up to the bucket `until`, and increments the match
+ * count of each listed bucket that was also in all `had` lists read before. Returns how many buckets still match.
  */
 function mark(cursor: ListCursor, marks: Uint8Array, begin: number, until: number, had: number): number {
   let {bytes, at, shelf: bucket} = cursor
@@ -48,7 +51,10 @@ function mark(cursor: ListCursor, marks: Uint8Array, begin: number, until: numbe
   return count
 }
 
-/** How many trigram lists are read in addition to each word's rarest trigram. */
+/**
+ * A search always reads the index list of each word's rarest trigram. This is the number of other trigram lists that it
+ * reads to narrow down the candidates.
+ */
 const furtherLists = 3
 const maxRangeWidth = 2 ** 16
 
@@ -82,9 +88,9 @@ function* intersectBucketLists(words: Uint8Array[][][], first: number, last: num
 const sizes = [16, 64, 256, 1024]
 
 /**
- * Yields the buckets between two dates that may contain all words, each word passed as its trigram lists. Batches cover
- * whole days, latest first, and grow in size. A batch is padded with a repeated bucket, so that few distinct SQL
- * statements are needed.
+ * Yields batches of the search index buckets between two dates that may contain all search words. Each word is passed
+ * as the bucket lists of its trigrams. Batches cover whole days, latest first, and grow in size. Each batch is padded
+ * to a fixed length by repeating a bucket, so that the same few SQL statements can be reused.
  */
 export function* candidateBucketBatches(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0

@@ -49,7 +49,10 @@ export type IndexedSourceDefinition<R> = {
   writtenAt?: string
   /** Returns the texts to index. Include only fields that every reader of the record may see. */
   texts(row: R): (string | null)[]
-  /** A column in which the record has a search key already. It is searched there, and not copied. */
+  /**
+   * A column of the record's table that already holds normalised search text. Searches read that column directly, so
+   * its text is not copied into the index entry.
+   */
   key?: string
   /** Returns the texts from which excerpts are taken. Defaults to `texts`. */
   passages?(row: R): (string | null)[]
@@ -216,7 +219,8 @@ function createSourceIndex<R extends {id: string}>(
     },
     async forget(db) {
       if (!about.erasable) return
-      // A transaction that read a record while it was being destroyed may have indexed it again.
+      // Delete index entries whose record no longer exists. A concurrent transaction may have re-indexed a record while
+      // it was being destroyed.
       const there = rows(db).clearSelect().select(id)
       await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
       await db.updateTable('searchEntry').set({shelf: unindexedBucket}).where('part', '=', part).execute()

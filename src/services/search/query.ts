@@ -10,8 +10,9 @@ import type {SearchKind} from './source.ts'
 export type QueryVariant = {words: string[]; spaced: string[]}
 
 /**
- * A record matches if it has all words of one of the `readings`; the first is the query as typed.
- * `named`: the kind and number in a query such as 'คำสั่งที่ 12/2570'.
+ * A parsed search query. `readings` lists its variants, starting with the query as typed; a record matches if it
+ * contains all words of any one variant. `named` is set if the query gives a record type and number, such as 'คำสั่งที่
+ * 12/2570' (order no. 12/2570).
  */
 export type ParsedQuery = {
   readings: [QueryVariant, ...QueryVariant[]]

@@ -71,7 +71,8 @@ async function runSearch(
       return {kind, hits: hits.slice(0, maxHits), more: hits.length > maxHits}
     }),
   )
-  // A known abbreviation is not a misspelt name.
+  // Skip the 'similar names' suggestions if the query contains a known abbreviation, because it is then not a
+  // misspelling.
   const hasAbbreviation = readings[0].spaced.some((word) => shortForms.has(word.replaceAll('.', '')))
   const notFound =
     limits.after || hasAbbreviation ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))

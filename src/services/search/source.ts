@@ -61,7 +61,10 @@ export type SearchHit = {
 export type SearchIndex = {
   part: number
   follow(tx: Tx, events: readonly Pick<RecordedEvent, 'subject' | 'subjectId'>[]): Promise<void>
-  /** Empties the buckets of an `erasable` source, so that erased text leaves no trace in them. */
+  /**
+   * Clears this source's trigram index so that it is rebuilt, which removes all traces of redacted or destroyed text.
+   * Applies only to sources marked `erasable`.
+   */
   forget(db: Writer): Promise<void>
   /**
    * Indexes one batch of records that have no entry yet.

@@ -21,7 +21,8 @@ export async function findSearchHits(
   const lists = await Promise.all(
     requests.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each, deps))),
   )
-  // Records without a day have an order of their own, so their lists cannot be merged.
+  // Results can be merged only by date. For record types without a date, return the first result list that has any
+  // hits.
   if (undatedSearchKinds.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
   const byPlace = new Map(lists.flat().map((hit) => [hit.place, hit]))
   return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, requests[0]?.limit)

@@ -46,7 +46,8 @@ export const centreSettings = {
   'centre.outsideSystems': {kind: 'list', default: ['1567', 'e-CMIS'] as string[], max: 60},
   'centre.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'centre.letterPrefix': {kind: 'text', default: '', max: 40},
-  // The seven types of body that the governor can only request, not order (DT-04), identified by words in their names.
+  // The seven types of public body, such as courts and the military, to which the governor may send requests but not
+  // orders (rule DT-04). Each entry lists keywords that identify such a body by its name.
   'centre.askedOnly': {
     kind: 'list',
     default: [

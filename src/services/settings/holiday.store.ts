@@ -58,8 +58,8 @@ const readHolidayStamp = cachedQuery((db: Reader) =>
 )
 
 /**
- * The cached calendar of each database, validated by a stamp of both holiday tables. It does not use `cached`, because
- * transactions request the calendar in loops.
+ * Caches the holiday calendar of each database until either holiday table changes. The general `cached` function is not
+ * used, because this cache must also serve transactions, which request the calendar in loops.
  */
 const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 

@@ -4,7 +4,10 @@ import {buddhistOffset, type Certainty, type Day, type Holiday, readThaiDate, ye
 import {wholeNumber} from '#web/fields'
 import type {HolidayChangeTable} from './tables.ts'
 
-/** The latest change of each day, and the Gregorian years whose whole table is the office's own. */
+/**
+ * The office's changes to the built-in holidays. `latest` holds the most recent change for each date. `years` lists the
+ * Gregorian years for which the office entered its own complete holiday list.
+ */
 export type OfficeHolidays = {latest: Map<Day, HolidayChangeTable>; years: Set<number>}
 
 export type HolidayEntry = {

@@ -21,8 +21,9 @@ export type RecordSource = {
 export type UnrecordedPeriod = {beginsOn: Day | null; isWhole: boolean; text: string}
 
 /**
- * Returns the first day of the month in which the records begin. A record more than a year before the next is treated
- * as entered retrospectively and skipped. Only the month is revealed, because a record's date may be secret.
+ * Estimates when the office began keeping a module's records in Mukda, from the dates of the earliest records. A record
+ * dated more than a year before the next one is ignored, as an old case that was entered later. The result is rounded
+ * down to the first of the month, because a record's exact date may be secret.
  */
 export function inferRecordsStart(days: readonly Day[]): Day | null {
   const sorted = days.toSorted()

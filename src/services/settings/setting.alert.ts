@@ -20,7 +20,8 @@ const settingsWithoutAlert: readonly SettingKey[] = [
 ]
 
 /**
- * The switches of the public complaint channels. Opening a channel permanently hides nothing, so it raises no alert.
+ * The settings that turn the public complaint channels on or off. Turning a channel on with no end date cannot suppress
+ * complaints, so that change raises no alert.
  */
 const channels: readonly SettingKey[] = ['report.open', 'centre.open']
 

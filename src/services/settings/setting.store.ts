@@ -30,8 +30,9 @@ export async function readSetting<K extends SettingKey>(db: Reader, key: K, day:
 }
 
 /**
- * Returns whether the office has confirmed that Mukda's text matches its official source. A confirmation does not
- * depend on the date, so the latest open-ended value applies.
+ * Returns whether the office has confirmed that a built-in text, such as the wording of a form, matches the official
+ * publication. The confirmation is stored as the setting `key`. It applies to all dates, so the latest value without an
+ * end date is read.
  */
 export const isSourceConfirmed = async (db: Reader, key: Extract<SettingKey, `${string}Checked`>): Promise<boolean> =>
   (await readSetting(db, key, '9999-12-31')) === 'on'
@@ -85,8 +86,8 @@ export const hasStaffRoles = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0
 
 /**
- * How many of the earliest dates are read: enough to see past isolated records entered retrospectively for earlier
- * years.
+ * How many of the earliest record dates are read to estimate when record keeping began. Several are needed, because the
+ * first few may belong to old cases that were entered later.
  */
 const maxEarliestDates = 30
 

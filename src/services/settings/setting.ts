@@ -80,7 +80,8 @@ export const knownSettings = {
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
   // This default comes from practice and was not checked against the law (PS-10).
   'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
-  // No source was consulted for employees' rating bands. Empty means that the appraisal round's bands apply.
+  // The score bands for rating employees. There is no default, because no official source was checked. If the setting
+  // is empty, the bands of the appraisal round apply.
   'appraisal.employeeBands': {kind: 'bands', default: ''},
   // Whether the office has compared Mukda's wording with its official source. Until then, the signer sees a warning.
   'appraisal.sourceChecked': {kind: 'switch', default: 'off'},
@@ -136,12 +137,13 @@ export const knownSettings = {
   // No law prescribes this value.
   'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
-  // The office lists the sections of the law on offences itself, because they were not consulted for a default.
+  // The sections of the law that define offences. There is no default, because Mukda's authors did not check that law;
+  // each office enters its own list.
   'integrity.offenceSections': {kind: 'list', default: [] as string[], max: 120},
   // This default was not checked against the notices of the National Anti-Corruption Commission (ป.ป.ช.) that list the
   // positions.
   'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
-  // This default is based on practice only (EC-03).
+  // This default follows common practice rather than a legal requirement (rule EC-03).
   'ethics.ownReport': {kind: 'switch', default: 'on'},
 } satisfies Record<string, SettingDefinition>
 

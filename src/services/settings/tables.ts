@@ -26,7 +26,10 @@ export type SettingTable = SetBy & {
 
 export type HolidayVerb = 'added' | 'removed' | 'restored'
 
-/** The office's change of a single day in the shipped table; the highest version of a day counts. */
+/**
+ * An office's change to one date in the built-in holiday table. If a date has several changes, the one with the highest
+ * version applies.
+ */
 export type HolidayChangeTable = SetBy & {
   id: string
   day: string

@@ -14,7 +14,10 @@ const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon
 
 export type TaskQueueSection = (typeof sections)[number]
 
-/** `isCounted`: the task is included in the count of its entry in the navigation. */
+/**
+ * A task with its section in the Today page's queue. If `isCounted` is true, the task is included in the number shown
+ * beside its navigation menu entry.
+ */
 export type QueuedTask = Task & {section: TaskQueueSection; isCounted: boolean}
 
 /** Expands a summary task into one task per record, if its source listed the records in `items`. */

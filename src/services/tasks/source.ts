@@ -35,7 +35,7 @@ declare module '#core' {
     tasks?: TaskSource[]
     /** Hides the details of the module's tasks in notifications, which then say only that something is waiting. */
     discreet?: true
-    /** Panels in the JSON of everybody's home page. */
+    /** Loads the module's panels for the JSON version of the home page. Called for every user. */
     firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
   }
 }

@@ -29,9 +29,14 @@ export type Task = {
   href: string
   /** The form that finishes the task, if that is not at `href`. Today opens the form. */
   form?: string
-  /** What Today and calendars say in place of `label`, if the next step can be named more exactly. */
+  /**
+   * A more specific description of the next action. If set, the Today page and calendars show it instead of `label`.
+   */
   verb?: Message
-  /** The label of the row that many such tasks share on Today. Set it if `label` differs from task to task. */
+  /**
+   * The Today page collapses many similar tasks into one row, and this is that row's label. Set it if the similar tasks
+   * do not all have the same `label`.
+   */
   groupLabel?: Message
   /**
    * Sets the task's position on the Today page regardless of its date and tone. A `request` comes from a person
@@ -42,7 +47,10 @@ export type Task = {
   items?: TaskItem[]
   /** The task is to record what happened on paper, so 'Record from paper' lists it. */
   isFromPaper?: boolean
-  /** `about` names no person and nothing secret, so a calendar on an outside server may show it. */
+  /**
+   * True if the task's `about` text names no person and nothing secret, so that it may be sent to an external calendar
+   * service.
+   */
   isAboutPublic?: boolean
   /** The number of records that a summary task stands for. `dueOn` is then their earliest due date. */
   count?: number
@@ -63,17 +71,23 @@ export type Task = {
   /** Hides the task's label and link in notifications. */
   secret?: boolean
   /**
-   * Hides the task's notification email from the administrator. For a task with a `count`, this refers to its latest
-   * record.
+   * Hides the task's notification email from the administrator's pages. For a task that summarises several records
+   * (`count`), set this according to the newest record.
    */
   unlisted?: boolean
-  /** When the newest item of a count arrived, so that a new one is notified even if the count stays the same. */
+  /**
+   * For a task that summarises several records, the time at which the newest record arrived. This lets a new record
+   * trigger a notification even if another was finished and `count` is unchanged.
+   */
   latest?: string | null
   /** True if the module already adds this date to the user's calendar, as it does for a meeting. */
   hasCalendarEntry?: boolean
   /** True if the activity is in progress now, which puts the task at the top of the Today page. */
   isRunning?: boolean
-  /** After a change that leads to the page at `href`, this task is offered as the next task before any other. */
+  /**
+   * When the user saves a form and lands on this task's page (`href`), this task is suggested as the next thing to do,
+   * ahead of all others.
+   */
   isNextStep?: boolean
   /** The icon of a `note` task, in the JSON of the Today page. */
   icon?: string
@@ -83,7 +97,10 @@ export type Task = {
 export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
-/** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
+/**
+ * Returns the `items` property for a summary task that covers exactly one record, so that the Today page can name the
+ * record and link to its form. Returns an empty object for any other count.
+ */
 export const singleTaskItem = (count: number, item: TaskItem): Pick<Task, 'items'> =>
   count === 1 ? {items: [item]} : {}
 

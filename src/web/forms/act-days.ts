@@ -1,5 +1,5 @@
-// Finds backdated entries in a form (dates of acts before today) and passes them, with the form's events, to each
-// module's `onPastDays`.
+// Detects backdating in a submitted form: a date before today in a field that says when something was done. Such dates
+// are passed to each module's `onPastDays` hook, with the audit events that the form recorded.
 import type {Deps, NewEvent, Tx} from '#core'
 import {type Day, isDay} from '#thai'
 import type {ResolvedFields} from './field-set.ts'
@@ -7,14 +7,17 @@ import type {ResolvedFields} from './field-set.ts'
 declare module '#core' {
   interface Module {
     /**
-     * Called within a form's transaction when the user entered past dates for acts. Receives those dates and the events
-     * that the form recorded.
+     * Called within a form's transaction when the user stated that something was done before today, for example that a
+     * letter was sent last week. Receives those dates and the audit events that the form recorded.
      */
     onPastDays?(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void>
   }
 }
 
-/** The values of the form's `actDay` fields that lie before today, with the names of their fields. */
+/**
+ * Lists the backdated fields of a submitted form, as pairs of field name and date. Only fields that say when something
+ * was done (`actDay` fields) are considered.
+ */
 export const pastActDays = (fields: ResolvedFields, input: object, today: Day): [name: string, day: Day][] =>
   Object.entries(input).filter(([name, day]) => fields[name]?.widget.isActDay && isDay(String(day)) && day < today)
 

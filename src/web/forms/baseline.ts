@@ -28,13 +28,19 @@ function valueHasher(keys: Keys, {state}: Ctx) {
   return (name: string, value: unknown) => shortHash(`${secret}\n${name}\n${normalize(value)}`)
 }
 
-/** The baseline for a page that shows these fields of this version of a record. */
+/**
+ * Builds the baseline that a form embeds to detect concurrent edits: the record's version, followed by a short hash of
+ * each field's name and stored value.
+ */
 export function createBaseline(keys: Keys, ctx: Ctx, version: number, names: readonly string[], stored: FormValues) {
   const hashValue = valueHasher(keys, ctx)
   return `${version}.${names.map((name) => shortHash(name) + hashValue(name, stored[name])).join('')}`
 }
 
-/** Removes fields whose original value is not known, such as those of a draft that began from an older version. */
+/**
+ * Removes the named fields from a form's baseline (the hashes of its original values). Use it when their original
+ * values are unknown, as when the user resumes a draft of an older version of the record.
+ */
 export function omitFromBaseline(baseline: string, names: readonly string[]): string {
   const [version, entries = ''] = baseline.split('.')
   const omitted = new Set(names.map(shortHash))
@@ -49,7 +55,10 @@ export type Baseline = {
   matches(name: string, value: unknown): boolean
 }
 
-/** The baseline of a request. Null if none was sent, or if it belongs to another version than the one that was sent. */
+/**
+ * Parses the baseline (the hashes of the form's original values) that a request submitted. Returns null if it is
+ * missing, or if its record version differs from the submitted `version` field.
+ */
 export function readBaseline(keys: Keys, ctx: Ctx): Baseline | null {
   const {baseline, version} = ctx.state.body
   const [, ofVersion, entries = ''] = /^(\d+)\.([\w-]+)$/.exec(String(baseline)) ?? []

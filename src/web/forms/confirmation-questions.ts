@@ -66,7 +66,10 @@ const maxQuotedLength = 80
 
 const toCleanProse = (value: unknown): string => (typeof value === 'string' ? cleanProse(value) : '')
 
-/** Asks about each new or changed text with rows that will not be printed as a table. */
+/**
+ * Builds a confirmation question for each new or edited text that seems to contain a pasted table whose columns cannot
+ * be recognised. The question warns that those rows will not be printed as a table.
+ */
 export function listTableRowQuestions({fields, body, stored, messages}: SentTexts, t: Translate): string[] {
   const before = new Map(Object.entries(stored ?? {}))
   return proseFields(fields).flatMap(([name, {widget}]) => {

@@ -77,8 +77,9 @@ export const date = <const E extends Extras>(extras?: E) =>
   requiredOrOptional({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
 
 /**
- * A field for the date on which something was sent, received, held or decided. A date before today is listed for the
- * auditors. A date about a year or more away must be confirmed, since its year is probably mistyped.
+ * A field for the date on which something happened, such as sending a letter or holding a meeting. A date before today
+ * is listed for the auditors as backdated. The user must confirm a date about a year or more from today, since its year
+ * is probably mistyped.
  */
 export const actDay = <const E extends Extras>(extras?: E) =>
   date({isActDay: true, usualWithin: 330, ...extras}) as Field<Value<Day, E>>
@@ -144,7 +145,10 @@ export function file<const E extends Extras>(extras?: E) {
   return requiredOrOptional({kind: 'file'}, required, first, extras)
 }
 
-/** The name under which a field of a row is sent, unless the form has a `nameOf` of its own. */
+/**
+ * Builds the default HTML name of a field in a repeated row, such as `amount-3`. A form can replace this naming with
+ * its own `nameOf`.
+ */
 export const rowField = (field: string, key: string | number): string => `${field}-${key}`
 
 /**

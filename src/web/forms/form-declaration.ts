@@ -83,8 +83,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Returns the form's initial values in their stored format: dates as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /**
-   * Returns suggested values that override `values` when the form is first opened. After a conflict, they are not
-   * listed as another user's changes.
+   * Returns suggested values, which replace the stored `values` when the form is first opened. They are kept apart from
+   * `values` so that, after an edit conflict, a suggestion is not mistaken for another user's change.
    */
   suggest?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /**
@@ -101,7 +101,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   requireVersion?: true
   /** The prefix of the messages `title`, `lead`, `submit` and `said`, where forms of several groups share them. */
   wording?: string
-  /** Values for the message `lead`. */
+  /** Returns the placeholder values for the form's introductory text (the message `lead`). */
   lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
   /** Overrides the page's title, lead text, breadcrumbs and other options. */
   page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPageOptions>>
@@ -110,7 +110,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** The view model, if it is not that of a plain form. */
   model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
   /**
-   * Names a checkbox, such as 'remove', that skips all validation when ticked. The change must then use no other field.
+   * Names a checkbox, such as 'remove', that skips all validation when ticked. In that case `run` must not use the
+   * other fields, because they may be invalid.
    */
   uncheckedIf?: keyof NoInfer<F>
   /** Validates rules that span several fields. A field that failed its own validation is undefined in `input`. */

@@ -136,8 +136,9 @@ export const formGroup =
     }
 
     /**
-     * Rewrites the request of an outdated page as if the person had typed the same changes into a current page. If that
-     * is not possible the request stays as it is, and the action refuses its version.
+     * Merges concurrent edits. If another user saved the record after this form was opened, the request is rewritten to
+     * apply this user's changes to the latest version. If the edits cannot be merged, the request is left unchanged and
+     * later fails the version check.
      */
     async function mergeIntoRequest(record: R, ctx: Ctx): Promise<void> {
       const {body} = ctx.state
@@ -262,16 +263,17 @@ export const formGroup =
         requireConfirmed(ctx, questions)
         result = await form.handle(record, input(), submission)
       }
-      // `input()` throws inside the transaction, after the duplicate check, so a form submitted twice redirects to its
-      // first result.
+      // Validation errors are thrown by `input()` inside the transaction, after the check for duplicate submissions. A
+      // form submitted twice therefore redirects to its first result, even if the input is no longer valid.
       const location =
         'handle' in form
           ? locate()
           : await transact(deps, callerWithSubmission(ctx), async (tx) => {
               const before = await follows(tx.db)
               result = await withPastDateHooks(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
-              // The change has already run, so that its consequences can be compared. An unconfirmed question rolls it
-              // back.
+              // The change has been applied but not committed, so derived values such as deadlines can be compared
+              // before and after. If the user has not yet confirmed the differences, this call throws and the
+              // transaction is rolled back.
               requireConfirmed(ctx, [...questions, ...describeConsequenceChanges(before, await follows(tx.db), t)])
               return locate()
             })

@@ -66,9 +66,10 @@ function headingOfChanges({merge}: FormState): string {
 }
 
 /**
- * Lists another user's concurrent changes: the current value of each field that both users changed or, if there is
- * none, of each field that the other user changed. Without a baseline it is unknown who changed a field, so every field
- * that differs from the input is listed.
+ * Lists the fields to show after an edit conflict, each with its current stored value. These are the fields that both
+ * users changed. If there are none, the fields that only the other user changed are listed. If the form sent no hashes
+ * of its original values, nobody can tell who changed what, so all fields that differ from the submitted input are
+ * listed.
  */
 function listConcurrentChanges(
   {version, rowLabelOf}: FormPageOptions,

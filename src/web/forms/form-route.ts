@@ -22,7 +22,8 @@ export type FormState = {
   detail: Record<string, unknown>
   status: number
   /**
-   * After a version conflict, the fields that another user has changed. Known only if the page submitted its baseline.
+   * After an edit conflict, the fields that another user has changed. Available only if the form submitted the hashes
+   * of its original values (its baseline).
    */
   merge?: Pick<FormMergeResult, 'conflicts' | 'adopted'>
 }

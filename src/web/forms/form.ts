@@ -57,14 +57,15 @@ export type FieldDefinition = {
   /** The value shown when the form has none for this field. */
   initial?: string | undefined
   /**
-   * For a select: the values that each option fills into other fields by script. The server must apply the same values.
+   * For a select: the values that the browser fills into other fields when an option is chosen, keyed by option. This
+   * needs JavaScript, so the server must apply the same values when it handles the form.
    */
   fills?: Readonly<Record<string, Record<string, string>>>
   /** Shows the field only under this condition. A hidden field is still sent, so the action must ignore its value. */
   shownIf?: VisibilityCondition
   /**
-   * Names a group of fields that together state one fact. Concurrent changes to different fields of a group count as a
-   * conflict.
+   * Names a group of fields whose values only make sense together. If two users concurrently edit different fields of
+   * the group, the edits are reported as a conflict instead of being merged.
    */
   mergeGroup?: string
   /** The key of the repeated row to which the field belongs. */

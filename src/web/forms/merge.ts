@@ -4,7 +4,10 @@ import {type Baseline, isSameValue} from './baseline.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
 
 export type FormMergeResult = {
-  /** What was sent, with the other person's value in each field that only the other person changed. */
+  /**
+   * The merged form values. They are the submitted values, except that a field changed only by the other user has that
+   * user's value.
+   */
   values: RequestState['body']
   /** The names of the fields that both people changed. */
   conflicts: string[]
@@ -29,8 +32,8 @@ export const getInitialFormValues = ({visible, stored}: CurrentForm): FormValues
 })
 
 /**
- * Whether a field belongs to a row identified only by its position. That position may now be another row, because
- * earlier rows were added or removed.
+ * Whether a field belongs to a repeated row that is identified by its index rather than by an ID. If another user has
+ * added or removed rows, the same index may now refer to a different row.
  */
 const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test(rowKey ?? '')
 

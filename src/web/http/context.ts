@@ -29,7 +29,7 @@ export type RequestState = {
   unread?: Refusal
   /** The number of the user's pending tasks, keyed by the path of a navigation entry. */
   navCounts?: ReadonlyMap<string, number>
-  /** The paths of the navigation's entries whose `isEmptyInbox` returned true. */
+  /** The paths of the menu entries that lead to an inbox that is empty for this user (see `NavEntry.isEmptyInbox`). */
   emptyInboxes?: ReadonlySet<string>
   /** The task to offer on the page that follows a saved form. */
   nextTask?: {label: Message; about: Message | null; href: string}
@@ -37,7 +37,10 @@ export type RequestState = {
   byProgram?: true
   /** For a request with a token: whether the token may read this path. */
   reaches?(path: string): Promise<boolean>
-  /** Answers a GET of another address within the same request. */
+  /**
+   * Runs the route for the method and URL now set on `ctx`, without a new HTTP request. After a POST, it is used to
+   * send an API client the page that a browser would be redirected to.
+   */
   dispatch(ctx: Ctx): Promise<void>
 }
 

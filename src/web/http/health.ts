@@ -12,8 +12,8 @@ const failedSignInMs = 30_000
  */
 export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<RequestState> {
   const canWrite = createWriteProbe(db)
-  // Track sign-ins that fail on a full disk. On a server each table has its own remaining space, so a sign-in can fail
-  // while the probe still passes.
+  // Remember when a sign-in last failed because the disk was full. The health check's test write can miss a full disk:
+  // on a database server, its table may still have free space when the tables used for signing in do not.
   let failedAt = 0
 
   function noteSignIn({status}: Context): void {
@@ -24,7 +24,8 @@ export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middl
   async function currentStatus(): Promise<string> {
     if (await isRestoring(db)) return 'restoring'
     const isWritable = await canWrite(clock.now())
-    // Once the probe detects the fault, it will also detect the recovery, so the failed sign-in can be forgotten.
+    // The test write now fails too, so it will also show when the disk has space again. The failed sign-in is no longer
+    // needed as evidence.
     if (!isWritable) failedAt = 0
     return isWritable && Math.abs(Date.parse(clock.now()) - failedAt) > failedSignInMs ? 'ok' : 'cannot-write'
   }

@@ -5,7 +5,10 @@ import {type Problem, Refusal} from '#lib'
 import {appendFieldValue, maxFiles, maxTextBodyBytes, tooLargeRefusal} from './body-limits.ts'
 import type {RequestState, Upload} from './context.ts'
 
-/** The maximum number of files parsed. Files beyond `maxFiles` are parsed only to name them in the error. */
+/**
+ * The maximum number of files parsed in one request. Files beyond `maxFilesPerForm` are parsed only so that the error
+ * message can name them.
+ */
 const maxParsedFiles = 100
 
 type UploadName = Omit<Upload, 'bytes'>
@@ -90,7 +93,10 @@ export function readMultipart(
   })
 }
 
-/** A buffer that grows in place and is freed at once. A list of chunks would stay in memory beside the joined copy. */
+/**
+ * Collects an uploaded file in one resizable buffer, whose memory can be released immediately after use. Collecting
+ * chunks and then joining them would hold the file in memory twice.
+ */
 function createGrowingBuffer(maxBytes: number) {
   const grown = new ArrayBuffer(0, {maxByteLength: maxBytes})
   return {

@@ -51,8 +51,8 @@ export const requestStateMiddleware = (config: Config): Middleware<RequestState>
   }
 
 /**
- * The default `dispatch` for public routes. There is no page to return after a change, so the response holds only the
- * redirect location.
+ * The default `ctx.state.dispatch`, used on public routes. After a POST, an API client normally receives the page that
+ * a browser would be redirected to. On public routes it receives only that page's URL.
  */
 const answerLocation = async (again: Ctx): Promise<void> => {
   again.body = {location: again.url}

@@ -27,8 +27,8 @@ export type ListPageOptions = {
   tabs?: object[] | null
   tabsLabel?: string
   /**
-   * If true, the tabs are fiscal years and are shown as a year selector. Such a page must also have `earlier` (see
-   * `loadEarlierWorkCard`).
+   * If true, the tabs are fiscal years and are shown as a year selector. The page's model must then include `earlier`,
+   * the card that lists unfinished work from earlier years (see `loadEarlierWorkCard`).
    */
   tabsAreYears?: boolean
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}

@@ -41,8 +41,9 @@ function inLayout(source: string, sources: Sources): string {
 }
 
 /**
- * Inlines every partial that is called without arguments, to the given depth. Partials common to all pages are called
- * with `this` to avoid inlining, so that their code is loaded and optimised once.
+ * Replaces each partial call that has no arguments with the partial's source, down to the given nesting depth. A
+ * template can prevent inlining by passing `this` as an argument. The partials used on every page are called that way,
+ * so that their code is compiled only once.
  */
 function withPartials(source: string, sources: Sources, depth: number): string {
   if (depth === 0) return source

@@ -7,8 +7,8 @@ import {readCookie} from '../http/cookie.ts'
 const flashCookie = 'mukda_said'
 
 /**
- * The cookie that marks a change without a flash message. It is separate so that a double click does not erase the
- * first click's message.
+ * The name of the cookie that says a form was saved without a success message. It is separate from the flash cookie
+ * because the second request of a double click would otherwise overwrite the first request's message.
  */
 const savedCookie = 'mukda_saved'
 

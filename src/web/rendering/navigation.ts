@@ -39,8 +39,9 @@ export type NavEntry = {
    */
   hidden?: 'when-empty' | 'always'
   /**
-   * For a list that is only an inbox for some readers, and whose rows need not be tasks. The entry is hidden while this
-   * returns true and none of the reader's tasks lies under the entry. The answer is cached for some minutes.
+   * Whether this menu entry leads to an empty inbox for the user. Define it for a list that some users use only as an
+   * inbox, and whose rows are not always tasks. The entry is hidden if this returns true and the user has no pending
+   * task on its pages. The result is cached for a few minutes.
    */
   isEmptyInbox?(db: Reader, caller: Caller): Promise<boolean>
   shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean
@@ -91,7 +92,8 @@ export function findNavEntry(path: string, entries: readonly NavEntry[]): NavEnt
 const pathsOutsideMenu = ['/account', '/help', '/jobs', '/search']
 
 /**
- * Chooses the entry to highlight. A user who has no entry for the page reached it from a task, so Today is highlighted.
+ * Chooses the menu entry to highlight. If the current page is not in the user's menu, the user is assumed to have come
+ * from a task on the Today page, so Today is highlighted.
  */
 const findHighlightedEntry = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
   findNavEntry(path, entries) ??

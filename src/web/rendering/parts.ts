@@ -143,8 +143,8 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
     `<${head ? 'th scope="row"' : 'td'}${attribute('class', cellClass)}${attribute('data-label', label)}>`
   const start = startTag()
   const end = head ? '</th>' : '</td>'
-  // For columns generated from the model, the nth column with the same `from` shows the nth item of that list in each
-  // row.
+  // A template can generate columns in a loop. `from` then names an array in each row: the first such column shows the
+  // array's first item, the second column its second item, and so on.
   const index = columns.filter((other) => other.from === from).length
   function listedCell(row: Row): string {
     const item = requireTemplateValue((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)

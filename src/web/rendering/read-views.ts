@@ -8,8 +8,8 @@ export const viewsFolder = fileURLToPath(new URL('../../../views/', import.meta.
 const tagOrMustache = /<[a-z](?:\{\{[^}]*\}\}|[^>])*>|\{\{[^}]*\}\}/g
 
 /**
- * Line ends and indentation are for the reader of a template and never reach a page, where they would put a space into
- * a Thai sentence. Inside a tag or a Handlebars expression they count as one space.
+ * Removes line breaks and indentation from a template's source, because a browser would show them as unwanted spaces in
+ * Thai sentences. Inside an HTML tag or a Handlebars expression, they are replaced by one space.
  */
 export const joinTemplateLines = (source: string): string =>
   source

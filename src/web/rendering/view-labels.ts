@@ -26,8 +26,8 @@ export function requireTemplateValue<T>(value: T | undefined, name: string): T {
 }
 
 /**
- * Creates a helper that formats one value and renders null as empty. It throws if called without a value, as happens
- * when a model field has the helper's name.
+ * Creates a Handlebars helper that formats one value and renders null as empty text. The helper throws if it gets no
+ * argument. That happens when a template tries to print a model field that has the same name as the helper.
  */
 const formatHelper =
   <T>(name: string, format: (value: T) => string) =>
@@ -95,7 +95,10 @@ export function createTemplateHelpers(lang: Lang) {
       new handlebarsRuntime.SafeString(
         handlebarsRuntime.escapeExpression(requireTemplateValue(text, 'withBreaks') ?? '').replaceAll('\n', '<br>'),
       ),
-    /** An instrument and its clause, if given. An English title is followed by the Thai original in small type. */
+    /**
+     * Renders a legal citation: the title of a law or regulation, and optionally a clause. On English pages, the
+     * translated title is followed by the Thai original in small type.
+     */
     lawCitation(instrument: string | undefined, clause: string | null | undefined | HelperOptions) {
       const parts = [requireTemplateValue(instrument, 'lawCitation'), requireTemplateValue(clause, 'lawCitation')]
       const original = parts.filter((part) => part && typeof part === 'string').join(' ')
@@ -110,8 +113,8 @@ export function createTemplateHelpers(lang: Lang) {
     /** Whether the page is in English, for content that only readers without Thai need: `{{#if (isEnglish)}}`. */
     isEnglish: () => lang === 'en',
     /**
-     * Translates stored Thai terms. `englishView` inserts this helper into English templates, so do not write it by
-     * hand.
+     * Translates stored Thai terms. `addTermTranslationToTemplate` inserts this helper into English templates, so do
+     * not write it by hand.
      */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */

@@ -102,7 +102,7 @@ test('a call made after a write does not reuse a read that started before the wr
   t.deepEqual([await early, await late, await subjects(one)], [[], ['a'], ['a']])
 })
 
-test('a read request sees its own write, and mutating the returned rows does not affect the cache', async (t) => {
+test('a request in read-only mode sees a row that it has just written, and mutating returned rows does not affect the cache', async (t) => {
   const [db] = await twoPrograms(t)
   const compared = createCacheChecker(db)
   const rows = cachedQuery(query)

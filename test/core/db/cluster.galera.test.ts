@@ -77,7 +77,7 @@ test('what was saved on one node is read on another, even one that lags', async 
   t.is(count, 1)
 })
 
-test('locking a row without writing it also excludes transactions on other nodes', async (t) => {
+test('locking a row without updating it blocks conflicting transactions on other cluster nodes too', async (t) => {
   const {url} = await theCluster()
   const programs = [programOn(t, url(0)), programOn(t, url(1))] as const
   const {accountId} = await person(programs[0])
@@ -118,7 +118,7 @@ for (const table of ['account', 'savedList'] as const)
     t.is(tries, 2)
   })
 
-test('the statement that replicates a row lock is valid for every table', async (t) => {
+test('the dummy update that propagates a row lock to other cluster nodes is valid SQL for every table', async (t) => {
   const deps = programOn(t, (await theCluster()).url(0))
   const tables = (await readSchemaLines(deps.db))
     .filter((line) => / id( |$)/.test(line))
@@ -191,7 +191,7 @@ test('when a node fails, a read is retried on the next node, but a write outside
   t.true(isDatabaseUnavailable(await t.throwsAsync(person(writer.deps))))
 })
 
-test('a worker still gets the job that it claimed when the database’s response is lost', async (t) => {
+test('a worker receives the job that it claimed even if the database’s reply to the claim is lost', async (t) => {
   const {deps, wasCut} = await cutOff(t, /update `job`/, 'after')
   const now = deps.clock.now()
   const id = await scheduleJob(deps.db, {kind: 'test.job', runAt: now})
@@ -206,7 +206,7 @@ test('a job is queued exactly once when the database’s response to the insert 
   t.true(wasCut())
 })
 
-test('a node that has failed ranks below a node that was only recently slow', async (t) => {
+test('when choosing a cluster node, a node that was recently slow is preferred to a node that has failed', async (t) => {
   const servers: DatabaseServers = {hosts: [], isCluster: true, answeredAt: 0}
   t.teardown(() => void servers.hosts.splice(0))
   const spare = {promise: () => ({query: async () => [[{Value: 'Initialized'}]]})}

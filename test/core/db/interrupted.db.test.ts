@@ -25,8 +25,9 @@ async function empty(t: ExecutionContext) {
 }
 
 /**
- * Opens a database in the second released format, with a manually edited penalty entry. Migration 0096 adds a version
- * to such an entry each time it runs.
+ * Opens a database from Mukda's second release format, containing a manually edited disciplinary penalty. Migration
+ * 0096 adds a new version of such a penalty whenever it runs, so this data reveals whether the migration was applied
+ * twice.
  */
 async function secondFormat(t: ExecutionContext, id: string) {
   const db = await releasedDatabase(t, 2)

@@ -21,14 +21,14 @@ async function leasedToAnother(t: ExecutionContext) {
   return {db, other, end}
 }
 
-slow(test.serial)('the migration lease is available immediately after its holder is stopped with Ctrl+C', async (t) => {
+slow(test.serial)('the migration lock is free immediately after the process that holds it is stopped with Ctrl+C', async (t) => {
   const {db, end} = await leasedToAnother(t)
   await end('SIGINT')
   await withMigrationLease(db, async () => t.pass(), {onWait: () => t.fail()})
 })
 
 slow(onceOf(test))(
-  'a process waits, and reports the wait, until the running holder of the migration lease is killed',
+  'a process that needs the migration lock reports that it is waiting, and proceeds once the process holding the lock is killed',
   async (t) => {
     const {db, other, end} = await leasedToAnother(t)
     await withMigrationLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})

@@ -53,7 +53,7 @@ test('an interrupted restore blocks migration, and only one of two concurrent re
   await assertSchemaComplete(db)
 })
 
-test('a database that comes into use just before a restore marks it is neither wiped nor left marked as restoring', async (t) => {
+test('if the database stops being empty just as a restore begins, the restore aborts without deleting data or leaving its in-progress marker', async (t) => {
   const deps = await testDeps(t)
   await person(deps)
   for (const answers of [[false], [true, false], [true, true, false]]) {
@@ -103,7 +103,7 @@ test('the migration lease is renewed during a long step', async (t) => {
   t.is(await until(), undefined)
 })
 
-onServer(test)('an expired migration lease is taken over, and its former holder stops migrating', async (t) => {
+onServer(test)('a second process takes over an expired migration lease, and the process that held it stops migrating', async (t) => {
   const db = await empty(t)
   await withMigrationLease(db, async (renew) => {
     await sql`update migration_lease set until = '2000-01-01'`.execute(db)

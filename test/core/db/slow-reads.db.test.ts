@@ -58,7 +58,7 @@ onceOf(test)(
   },
 )
 
-onceOf(test)('a new GROUP BY query runs synchronously only until some query has been slow', async (t) => {
+onceOf(test)('an unfamiliar GROUP BY query runs synchronously at first, but in the background once any query on the database has been slow', async (t) => {
   const db = await freshDatabase(t)
   await add(db)
   async function endsAtOnce(column: 'at' | 'location') {

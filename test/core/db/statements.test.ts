@@ -37,7 +37,7 @@ test('closing a shared read view after the database has closed does not throw', 
   t.notThrows(view.close)
 })
 
-test('after a table has changed, readers and writers get its new columns', async (t) => {
+test('after a table’s columns change, cached SELECT * statements return the new columns both inside and outside transactions', async (t) => {
   const db = openDatabase(`sqlite:${join(tempFolder(), 'columns.db')}`)
   t.teardown(() => db.destroy())
   const query = sql`select * from sample`

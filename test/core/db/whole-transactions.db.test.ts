@@ -26,7 +26,8 @@ async function breakOff(work: Writer, other: Open): Promise<void> {
     db.updateTable('submission').set({location: 'there'}).where('id', '=', row(id).id).execute()
   await change(work, 'one')
   await other.transaction().execute(async (rival) => {
-    // The rival changes many rows, because a deadlock rolls back the transaction that changed fewer rows.
+    // The database resolves a deadlock by rolling back the transaction that changed fewer rows. The competing
+    // transaction changes many rows, so that the transaction under test is the one rolled back.
     await rival.updateTable('submission').set({location: 'before'}).where('id', 'like', 'many%').execute()
     await change(rival, 'two')
     const waits = change(rival, 'one')

@@ -101,7 +101,7 @@ quick(test)('a condition operator without an exact SQL equivalent throws', (t) =
   t.throws(() => visible(ability, 'read', 'Thing', 'thing'), {message: /no operator \$regex/})
 })
 
-quick(test)('allow rules are split into indexable branches, unless there is a forbid rule', (t) => {
+quick(test)('allow rules are split into separate field conditions that can each use a database index, unless a forbid rule exists', (t) => {
   const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
   const own = {inverted: false, condition: {id: 'x'}}
   t.deepEqual(listPermissionBranches(abilityOf([units, own]), 'read', 'Thing'), [
@@ -112,7 +112,7 @@ quick(test)('allow rules are split into indexable branches, unless there is a fo
 })
 
 quick(test)(
-  'checking access from a row’s known fields throws if a rule needs another field or is a forbid rule',
+  'canOnMatchingRows throws if a permission rule depends on a field that was not supplied, or is a forbid rule',
   (t) => {
     const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
     const own = {inverted: false, condition: {id: 'x'}}

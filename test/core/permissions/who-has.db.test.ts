@@ -10,7 +10,7 @@ const day = '2999-01-15'
 const rowOf = (subject: string) => ({id: newId(), subject, markedAt: `${day}T03:00:00.000Z`})
 
 onBoth(test)(
-  'the pre-check that skips a user’s query returns false only if no row can match the condition',
+  'the cached check for whether a user has any matching rows returns false only if no row can match',
   async (t) => {
     const {db} = await testDeps(t)
     t.false(await has(db, {}, day))
@@ -33,7 +33,7 @@ onBoth(test)(
   },
 )
 
-onBoth(test)('the pre-check never skips a query when there are more than 1,000 rows', async (t) => {
+onBoth(test)('the cached check for whether a user has any matching rows always returns true once the table exceeds 1,000 rows', async (t) => {
   const {db} = await testDeps(t)
   const rows = Array.from({length: 1001}, () => rowOf('a'))
   await db.transaction().execute((writer) => insertMany(writer, 'checkPending', rows))

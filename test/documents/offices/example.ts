@@ -23,8 +23,8 @@ export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffi
 }
 
 /**
- * Lists candidates for the royal decorations list. They are added separately, because the list shares its route with
- * the development plan, which is that route's sample.
+ * Lists the URLs that could supply a sample of the royal decorations list. Normally one sample is taken per route, and
+ * this route's sample is the development plan, so the decorations list must be added explicitly.
  */
 async function decorationLists({db}: Deps): Promise<SampleCandidate[]> {
   const lists = await db

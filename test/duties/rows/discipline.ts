@@ -31,8 +31,9 @@ import {
 import type {DeadlineRow, RuleTestRows} from '../row.ts'
 
 /**
- * Builds a deadline test row for a disciplinary case. The steps in `before` trigger the duty, and those in `acts`
- * fulfil it. The result must link to the first of `acts`.
+ * Builds the test case for a deadline in a disciplinary procedure. `before` lists the procedural steps that start the
+ * deadline, and `acts` lists the steps that meet it. The compliance result must link to the form of the first step in
+ * `acts`.
  */
 const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[], step?: string): DeadlineRow => ({
   rule,

@@ -1,5 +1,5 @@
-// Fuzzes pasted seals and exported audit trails. A seal counts as accepted if it can be parsed, and a trail if it
-// passes verification.
+// Fuzzes the parsing of pasted seals (the checkpoint hashes of the audit trail) and the verification of exported
+// trails. A seal counts as accepted if it can be parsed, and a trail if it passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
 import {calculateLeavesRoot, leafText} from '#services/seals/leaves.ts'

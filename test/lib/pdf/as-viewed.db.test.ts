@@ -26,7 +26,10 @@ const bound = (...files: Uint8Array[]) =>
     files,
   )
 
-/** The page size that fits between a book page's top and bottom bands without scaling. */
+/**
+ * The largest page that fits, without scaling, between the header and footer that are added to each page of a merged
+ * PDF.
+ */
 const size: [number, number] = [595.28, 761.89]
 const text = PDFHexString.fromText
 const line = (words: string, y: number) => `BT /F 20 Tf 60 ${y} Td (${words}) Tj ET`
@@ -226,7 +229,7 @@ withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merg
 })
 
 quick(test)(
-  'an EMC inside a string, comment or image does not end a hidden layer, and content outside the layer is kept',
+  'when a hidden PDF layer is removed, its end marker (EMC) is ignored inside strings, comments and images, and content outside the layer is preserved',
   (t) => {
     const hidden = new Set(['L 1'])
     const piece = fc.constantFrom(
@@ -251,7 +254,7 @@ quick(test)(
 )
 
 quick(test)(
-  'symbols that Sarabun lacks are rendered in text, footer and stamp, and a character in no font is shown as its code point',
+  'symbols missing from the Sarabun font are drawn with a fallback font, and a character missing from every font is shown as its code point',
   async (t) => {
     const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
     const [page = ''] = await extractPdfPages(

@@ -107,7 +107,8 @@ inLibreOffice(test)('conversion does not fetch a linked picture from the disk or
 
 inLibreOffice(test)('a linked picture is not read in any Microsoft format', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
-  // LibreOffice would save a copy of the picture, so the copy is made to differ from the picture that is linked.
+  // When saving, LibreOffice embeds a copy of a linked picture. The picture on disk is changed afterwards, so that the
+  // test can tell whether the PDF shows the embedded copy or the linked file.
   writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
   const files = await inMicrosoftFormats(folder, odfImage(picture))
   writeFileSync(new URL(picture), squarePicture(linkedWidth))
@@ -136,7 +137,8 @@ inLibreOffice(test)('a file whose content does not match its extension is not co
 
 inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture', async (t) => {
   const {folder, url, convert} = await linkTargets(t)
-  // A hyperlink field is saved, and then its text and its type are overwritten.
+  // To produce an INCLUDEPICTURE field, the document is saved with a hyperlink field, whose text and field type are
+  // then patched in the binary file.
   const placeholder = `${url}${'a'.repeat(90)}`
   const text = await buildOdfFile(
     'text',
@@ -228,7 +230,7 @@ inLibreOffice(test)(
 )
 
 inLibreOffice(test)(
-  'Mukda’s LibreOffice profile alone prevents a URL request that the default profile makes',
+  'even if a document’s links are not removed, LibreOffice makes no URL request with Mukda’s settings, whereas it does with its default settings',
   async (t) => {
     const {folder, url, connections} = await linkTargets(t)
     writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))

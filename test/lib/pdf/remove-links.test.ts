@@ -78,7 +78,7 @@ test('an external URL is removed and the remaining XML is unchanged, whatever it
   await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 40}))
 })
 
-test('XML that could hide a link is refused', async (t) => {
+test('XML with constructs that could conceal an external link, such as DTD entities or UTF-7 encoding, is rejected', async (t) => {
   const unreadable = [
     `<!DOCTYPE svg [<!ATTLIST image href CDATA "${address}">]><svg/>`,
     '<!DOCTYPE svg [<!ENTITY a "b">]><svg/>',
@@ -91,7 +91,7 @@ test('XML that could hide a link is refused', async (t) => {
   t.is(await outcome(textWithPicture('<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "svg11.dtd"><svg/>')), 'accepted')
 })
 
-test('a linked picture with a saved copy loses its link, and an embedded document is kept only if it can be cleaned', async (t) => {
+test('sanitising removes the external link of a picture that has an embedded copy, and drops an embedded document that cannot be sanitised', async (t) => {
   const ordinary = await textWithBackground('Pictures/own.png')
   const inner = await textWithBackground(address)
   const file = await editZipParts(await wordWithPicture(), {
@@ -122,7 +122,7 @@ test('a file whose content does not match its extension is rejected', async (t) 
 const pictureProperties = (picture: number, flags: number, nameId = 0xc105) =>
   words(0x33, 0xf00b, 22, 0, 0x4104, picture, 0, nameId, 4, 0, 0x106, flags, 0, 0x61, 0)
 
-test('a linked picture in an .xls is unlinked or refused, wherever its record is split', async (t) => {
+test('an external picture link in an .xls file is removed or rejected, even when its data is split across two binary records at any position', async (t) => {
   for (let split = 0; split <= 30; split += 1) {
     const workbook = (drawing: Buffer) =>
       Buffer.concat([words(0xec, split), drawing.subarray(0, split), words(0x3c, 30 - split), drawing.subarray(split)])

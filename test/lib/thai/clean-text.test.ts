@@ -17,7 +17,7 @@ test('a letter and its accent are composed, even with a zero-width character bet
   t.is(cleanText('Rene\u200d\u0301'), 'René')
 })
 
-test('sara am typed in two pieces is joined, with or without a tone mark', (t) => {
+test('the Thai vowel sara am, typed as two code points, is normalised to one code point, with or without a tone mark', (t) => {
   t.is(cleanText('ก\u0e4d\u0e32'), 'ก\u0e33')
   t.is(cleanText('น\u0e4d\u0e49\u0e32'), 'น\u0e49\u0e33')
   t.is(cleanText('น\u0e49\u0e4d\u0e32'), 'น\u0e49\u0e33')

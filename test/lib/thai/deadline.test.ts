@@ -47,7 +47,7 @@ test('adding n working days passes exactly n working days and ends on a working 
   )
 })
 
-test('counting back undoes counting forward from a working day', (t) => {
+test('adding n working days to a working day and then subtracting n returns the original date', (t) => {
   fc.assert(
     fc.property(dayOfTable, fc.integer({min: 1, max: 60}), (day, count) => {
       const start = addWorkingDays(day, 1, calendar)!
@@ -57,7 +57,7 @@ test('counting back undoes counting forward from a working day', (t) => {
   )
 })
 
-test('without holidays five working days are a week', (t) => {
+test('without holidays, adding five working days to a weekday gives the same weekday of the next week', (t) => {
   fc.assert(
     fc.property(dayOfTable, (day) => {
       if (weekdayOf(day) >= 1 && weekdayOf(day) <= 5) t.is(addWorkingDays(day, 5, empty), addDays(day, 7))

@@ -4,14 +4,14 @@ import {isDay, shippedCalendar, shippedHolidays, shippedHolidayYears, weekdayOf}
 const holidays = shippedHolidays()
 const ofYear = (year: number) => holidays.filter(({day}) => day.startsWith(String(year))).map(({day}) => day.slice(5))
 
-test('the holidays of 2569 are those of government offices', (t) => {
+test('the bundled holiday table for 2026 (B.E. 2569) lists exactly the holidays that government offices observe', (t) => {
   t.deepEqual(
     ofYear(2026).join(' '),
     '01-01 01-02 03-03 04-06 04-13 04-14 04-15 05-04 05-13 05-31 06-01 06-03 07-28 07-29 07-30 08-12 10-13 10-23 12-05 12-07 12-10 12-31',
   )
 })
 
-test('the holidays of 2570 are marked as doubtful until announced, and exclude Royal Ploughing Day', (t) => {
+test('the bundled holidays for 2027 (B.E. 2570) are marked as unconfirmed, and omit Royal Ploughing Day', (t) => {
   t.deepEqual(
     ofYear(2027).join(' '),
     '01-01 02-21 02-22 04-06 04-13 04-14 04-15 05-04 05-20 06-03 07-18 07-19 07-20 07-28 08-12 10-13 10-23 10-25 12-05 12-06 12-10 12-31',

@@ -22,7 +22,7 @@ test('a first name or surname is detected as a mention when its context shows th
   t.true(found('นายกมลถูกไล่ที่', {name: 'กมล ใจดี'}))
 })
 
-test('a name that is also an everyday word is not a mention when it is used as that word', (t) => {
+test('a person’s name that is also an everyday Thai word is not flagged as identifying them when the text uses it in its everyday sense', (t) => {
   for (const [name, text] of [
     ['นางบัวลา ผาสุข', 'ผู้ร้องขอให้อยู่อย่างผาสุข'],
     ['นางน้ำฝน ใจดี', 'น้ำฝนท่วมถนน เจ้าหน้าที่ใจดีมาก'],
@@ -34,7 +34,7 @@ test('a name that is also an everyday word is not a mention when it is used as t
     t.false(found(text, {name}), text)
 })
 
-test('a person’s house number is a mention, but their village is one only when given as a place of residence', (t) => {
+test('a text is flagged as identifying a person if it has their house number, but their village is flagged only when described as where someone lives', (t) => {
   const address = 'บ้านเลขที่ 12 ม.3 บ้านนาทดลอง ต.ป่าไร่'
   for (const text of ['บ้านเลขที่ ๑๒', 'หน้า 12 หมู่ที่ 3', 'อาศัยอยู่ที่บ้านนาทดลอง']) t.true(found(text, {address}), text)
   for (const text of ['บ้านเลขที่ 120', '112 หมู่ 3', 'หนังสือเลขที่ 12', 'บ้าน 12 หลัง', 'ฝายบ้านนาทดลอง หมู่ 3 ต.ป่าไร่'])

@@ -50,7 +50,7 @@ test('a search also tries the private-use spelling of text that was pasted from 
     t.true(listSpellingVariants(cleanText(stored)).includes(stored), stored)
 })
 
-test('pasted ticked and empty checkboxes become distinct markers of one list', (t) => {
+test('pasted lines that begin with ticked and empty checkbox symbols become one list with ☑ and ☐ markers', (t) => {
   const items = [
     {marker: '☑', text: 'ครบ', depth: 0},
     {marker: '☐', text: 'ไม่ครบ', depth: 0},
@@ -58,7 +58,7 @@ test('pasted ticked and empty checkboxes become distinct markers of one list', (
   t.deepEqual(typedBlocks(cleanProse('\uf052\tครบ\n\uf0a3\tไม่ครบ')), [{kind: 'list', items}])
 })
 
-test('two symbols print alike only if they are the same tick, cross or box', (t) => {
+test('different pasted symbol-font characters are printed as different symbols, except for variants of the same tick, cross or box', (t) => {
   const byPrint = Map.groupBy(range(0xf021, 0xf0ff), (symbol) => printableText(cleanProse(`${symbol} ก`)).slice(0, -2))
   const shared = [...byPrint].filter(([, symbols]) => symbols.length > 1)
   t.deepEqual(Object.fromEntries(shared.map(([printed, symbols]) => [printed, symbols.join('')])), {
@@ -99,7 +99,7 @@ test('a row whose columns are ambiguous stays plain text', (t) => {
   t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
 })
 
-test('an approval request that was stored with misaligned columns counts as changed only if its text has changed', (t) => {
+test('an approval request stored with a misaligned table is not reported as changed merely because the table’s columns are now parsed correctly', (t) => {
   const request = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
   const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
   const frozen = request([
@@ -116,7 +116,7 @@ test('an approval request that was stored with misaligned columns counts as chan
   t.false(hasEquivalentText(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
 })
 
-test('a ledger without tabs at the ends of its rows keeps each figure under its heading', (t) => {
+test('in a pasted table whose rows lack trailing tabs, each amount stays in the column of its heading', (t) => {
   for (const tabs of ['\t', '\t\t', '\t\t\t']) {
     const rows = rowsOf('รายการ|รับ|จ่าย\nก|100\nข||50\n|7'.replaceAll('|', tabs))
     t.deepEqual(
@@ -140,7 +140,7 @@ test('rows with ambiguous columns stay plain text, and the first such row is rep
   for (const typed of ['', '\tย่อหน้า\n\tย่อหน้า', '1.\tก\n2.\t500', 'ยอด\t500']) t.is(firstUncertainRow(typed), null)
 })
 
-test('one tab between cells and a dash in every empty cell make a table', (t) => {
+test('pasted text is recognised as a table when single tabs separate its cells and every empty cell contains a dash', (t) => {
   const typed = 'รายการ\tรับ\tจ่าย\nมกราคม\t-\t-\nยืม\t1,000\t-\nซื้อ\t-\t400\n-\t-\t7'
   t.deepEqual(
     rowsOf(typed),

@@ -6,7 +6,7 @@ test('a phone number’s missing leading zero is restored, and its formatting is
   t.deepEqual(typed.map(readPhone), ['0812345678', '042611330', '042-611 330 ต่อ 2', '1567'])
 })
 
-test('telephone numbers are the same if the same digits are dialled', (t) => {
+test('phone numbers compare as equal regardless of formatting, Thai digits, a missing leading zero or the +66 prefix', (t) => {
   for (const other of ['812345678', '๐๘๑ ๒๓๔ ๕๖๗๘', '+66 81 234 5678']) t.true(samePhone('081-234-5678', other), other)
   t.false(samePhone('081-234-5678', '081-234-5679'))
   t.false(samePhone('ไม่มี', 'ถามที่กลุ่มงาน'))

@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {isSameName, mentionsName, nameMatcher} from '#thai'
 
-test('a name is found whatever rank, spacing, punctuation or post is typed around it', (t) => {
+test('a person’s name is found in a text regardless of a preceding title or rank, spacing, punctuation or a following job title', (t) => {
   const rank = fc.constantFrom('', 'นาย', 'นาง ', 'น.ส.', 'ดร.', 'ว่าที่ร้อยตรี ', '(')
   const gap = fc.constantFrom('', ' ', '   ', '-', '.', '\u200b', '\u00a0')
   const post = fc.constantFrom('', ')', '.', ' ผู้ว่าราชการจังหวัด', '(แทน)', ', ผวจ.')

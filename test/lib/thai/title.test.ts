@@ -70,7 +70,7 @@ test('a title written directly before the first name is split from the name', (t
   for (const [text, [title, rest]] of Object.entries(glued)) t.deepEqual(splitTitle(text), {title, rest}, text)
 })
 
-test('a name that only looks like a title is left whole', (t) => {
+test('no personal title is split from a name whose first letters merely resemble a title', (t) => {
   for (const text of ['สมชาย', 'นายิกา', 'นาย', 'พลเอก', 'ร.ต.หญิง', 'ดร.สมชาย', 'นสมศรี', ''])
     t.is(splitTitle(text), null, text)
 })
@@ -91,7 +91,7 @@ test('a space or a full stop separates an English title from the name', (t) => {
   for (const name of ['Missy', 'Mrinal', 'Mrs']) t.is(splitTitle(name), null, name)
 })
 
-test('an English title does not count when names are compared', (t) => {
+test('English personal titles such as Mr and Mrs are ignored when names are compared', (t) => {
   t.true(isSameName('Ms Mali Simukda', 'Mrs Mali Simukda'))
   t.true(isSameName('Mr Kritsana Phiwdi', 'Kritsana Phiwdi'))
 })

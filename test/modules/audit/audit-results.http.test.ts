@@ -62,7 +62,7 @@ test('the audit unit and the governor see the compliance results of engagements 
   }
 })
 
-test('an external body’s finding must be followed up, but the rules on a finding’s parts and response time do not apply', async (t) => {
+test('a finding from an external audit body is subject to the follow-up rule, but not to the rules on required content and response time', async (t) => {
   const {deps, id, auditor, chief} = await auditOffice(t)
   await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await runComplianceCheck(deps, {full: true})
@@ -89,7 +89,7 @@ test('an auditee sees no compliance results about the engagement or its findings
     }
 })
 
-test('a breach that was frozen when the report was submitted is shown on the engagement’s page, without a form to fix it', async (t) => {
+test('a rule violation that can no longer be fixed because the audit report was submitted is shown on the engagement’s page without a correction link', async (t) => {
   const {deps, chief, governor, engagement} = await audited(t)
   await deps.db
     .updateTable('engagement')

@@ -44,7 +44,7 @@ test('a follow-up that is not the last one entered can be withdrawn, after a pre
   await resubmitForm(t, auditor, wrong, {}, 404)
 })
 
-test('withdrawing an extension decision or a verification makes the auditee’s request or completion pending again', async (t) => {
+test('withdrawing the decision on a deadline extension makes the request pending again, and withdrawing a verification makes the corrective action await verification again', async (t) => {
   const {chief, auditor, head, issued, answered: answer, rowOf} = await auditedAgency(t)
   const id = await issued()
   const page = `/audit/findings/${id}`

@@ -7,7 +7,7 @@ import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 
-test('the English workbook of findings adds English agencies and severities, and can still be imported', async (t) => {
+test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
   const {auditor, agency} = await auditedAgency(t)
   const {client} = auditor
   await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
@@ -49,7 +49,7 @@ test('an English page summarises the report that awaits a decision, above the Th
   t.is(summaryIn((await governor.client.get(`${request}?lang=th`)).text), '')
 })
 
-test('a returned report has no summary, because the records now hold its next version', async (t) => {
+test('the English summary is hidden once an audit report is returned for revision, because the current data may no longer match the submitted report', async (t) => {
   const office = await engagementReadyForReport(t)
   const request = await writeAndSubmitReport(t, office)
   const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)

@@ -36,7 +36,7 @@ test('one late follow-up call on each of 15 long-overdue findings does not remov
   )
 })
 
-test('an imported finding’s next follow-up is due from its last follow-up, and a late result links to the late follow-up', async (t) => {
+test('an imported finding’s follow-up deadline is counted from its last follow-up, and a breach for lateness links to the late follow-up', async (t) => {
   const office = await auditOffice(t)
   const {deps, form} = asChiefAuditor(t, office)
   await importFindings(t, office, ['1/11/2569'])
@@ -88,7 +88,7 @@ for (const [amendedOn, expected] of [
     t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
   })
 
-test('each serious finding and each obstruction keeps its compliance result when the engagement is cancelled', async (t) => {
+test('cancelling an engagement keeps the compliance results for reporting its serious findings and obstructions of the audit', async (t) => {
   const office = await setUpAuditInFieldwork(t)
   const {deps, form} = asChiefAuditor(t, office)
   const {address, add, chief} = office

@@ -22,7 +22,7 @@ type Field = {
 
 const fields = async (who: Staff): Promise<Field[]> => (await readPageJson(who, `${page}?year=2571`)).form.list
 
-test('auditors put several duties of the Provincial Office into the universe in one step, each with its group', async (t) => {
+test('auditors can add several duties of the Provincial Office to the audit universe at once, each under its responsible work group', async (t) => {
   const {auditor} = await auditOffice(t)
   const form = await auditor.client.get(`${page}?year=2571`)
   t.regex(form.text, /<legend[^>]*>ภารกิจของกลุ่มงานอำนวยการ/)

@@ -117,7 +117,7 @@ test('the audit report and the letters about its findings can be reworded, and a
   t.is((await readPageJson(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
 })
 
-test('the draft report’s letter can be printed before it has a number, and signed documents keep the names as of signing', async (t) => {
+test('the cover letter of a draft report can be printed before it has a number, and signed documents are unaffected by later name changes', async (t) => {
   const office = await engagementOffice(t)
   const {deps, chief, auditor, engagement, agency, people} = office
   t.is((await readPageJson(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
@@ -168,7 +168,8 @@ test('a quality report and its letter can be reworded, and show a caveat until t
 
   await sendWithScan(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: today}, print)
   await assertIssued()
-  // The added sentence does not change the assessment's findings, so an amendment can still be discarded.
+  // The sentence that was added to the report is not a change to the assessment's results. A newly started amendment
+  // therefore has no changes and can be discarded.
   await resubmitForm(t, chief, `${page}/revision`)
   await resubmitForm(t, chief, `${page}/revision/removal`)
 })

@@ -21,7 +21,7 @@ const reason = 'พิมพ์ผิด'
 const statesOf = async (deps: Deps, rule: string, subjectId?: string) =>
   (await checkAndListRuleResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
 
-test('an independence confirmation without a year counts for the oldest overdue year, and can be corrected and withdrawn', async (t) => {
+test('a confirmation of independence that names no fiscal year is applied to the oldest overdue year, and can be corrected and withdrawn', async (t) => {
   const {deps, chief, owner, unit} = await yearlyOffice(t)
   const path = `/audit/units/${unit}/confirmation`
   setToday(deps, '2028-10-05')
@@ -83,7 +83,7 @@ test('an auditor who leaves the unit keeps the breaches of past years and has no
   t.deepEqual(await statesOf(deps, 'comptroller-general/auditor-committee-duty', auditorId), [])
 })
 
-test('correcting a review changes its result and the date of the charter’s last review', async (t) => {
+test('correcting a charter review updates the compliance result and the date of the charter’s last review', async (t) => {
   const office = await yearlyOffice(t)
   const {deps, chief, owner} = office
   const rule = 'comptroller-general/charter-reviewed-yearly'
@@ -112,7 +112,7 @@ test('a self-assessment concluded in the following year does not also satisfy th
   t.deepEqual(await statesOf(deps, rule), ['met', 'due'])
 })
 
-test('an external assessment that was 82 days late stays late, even before the records begin', async (t) => {
+test('an external assessment that was 82 days late is reported as late, even if it took place before the office began keeping records in Mukda', async (t) => {
   const {deps, chief} = await yearlyOffice(t)
   t.deepEqual(await statesOf(deps, cycle), ['undecided'])
   await enterPastAssessment(t, chief, '2019-06-30')
@@ -155,7 +155,7 @@ test('the ethics acknowledgement and independence confirmation forms state when 
   t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันที่ปัจจุบัน ทั้งนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
 })
 
-test('ethics and training results are not counted for a year before the first check, even if an earlier release found breaches', async (t) => {
+test('compliance totals omit ethics and training results for years before the first compliance check, even if an earlier release stored breaches', async (t) => {
   const {deps} = await yearlyOffice(t)
   await runComplianceCheck(deps)
   await runComplianceCheck(deps, {asOf: '2026-09-30'})

@@ -7,7 +7,7 @@ import {
   postAcceptedForm,
 } from '../../support/committee/meetings.ts'
 
-test('an item can only be deferred if the quorum is lost during its discussion', async (t) => {
+test('if the quorum is lost while an agenda item is being discussed, the item can be deferred but not decided', async (t) => {
   const {
     meeting,
     secretary,

@@ -5,7 +5,7 @@ import {emptyCommittee} from '../../support/committee/appointments.ts'
 import {meetingWithClock} from '../../support/committee/meeting-room.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
 
-test('closing a committee keeps an overdue vacancy as a breach, and drops one that still had time', async (t) => {
+test('dissolving a committee keeps the breach for a seat that was not filled in time, and drops the duty to fill a seat that was not yet overdue', async (t) => {
   const office = await emptyCommittee(t)
   for (const lastDay of ['2026-10-31', '2027-01-10']) await office.end(await office.appoint('elected'), lastDay)
   const states = async () =>
@@ -15,7 +15,7 @@ test('closing a committee keeps an overdue vacancy as a breach, and drops one th
   t.deepEqual(await states(), ['not-applicable', 'past'])
 })
 
-test('the term renewal rule follows the successor’s corrected start date, not the former member’s end date', async (t) => {
+test('the deadline for appointing a successor is checked against the successor’s corrected start date, not the former member’s end date', async (t) => {
   const office = await emptyCommittee(t)
   const results = () => checkAndListRuleResults(office, 'civil-service/subcommittee-renewed-in-60-days')
   await office.end(await office.appoint('elected', {toDay: '2026-09-30'}), '2026-10-10')
@@ -42,7 +42,7 @@ async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '
   return {...office, expectState}
 }
 
-test('a reason for absence that is added late makes the minutes late, until an earlier date is stated', async (t) => {
+test('adding a member’s reason for absence after the deadline makes the minutes late, unless the secretary enters an earlier completion date', async (t) => {
   const {expectState, secretary, versionOf} = await minutesAfterDeadline(t, {there: 5})
   await (await expectState('open')).send({answer: 'cannot', reason: 'ติดราชการ'})
   const form = await expectState('late')
@@ -52,7 +52,7 @@ test('a reason for absence that is added late makes the minutes late, until an e
   await expectState('met')
 })
 
-test('the reasons of a result name the fact from which a value is computed', async (t) => {
+test('the explanation of a compliance result names the recorded data from which a calculated value comes', async (t) => {
   const office = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
   const [result] = await checkAndListRuleResults(office, 'prime-minister/minutes-form-11', {full: true})
   const {reasons} = await office.read(`/compliance/results/${result?.id}`)

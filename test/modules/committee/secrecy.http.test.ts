@@ -105,7 +105,7 @@ test('the projector and the shared agenda hide items that are secret or have a r
   await shows(`${meeting}/projector`, 'เรื่องเปิดเผย')
 })
 
-test('the room names a secret item only while it is open', async (t) => {
+test('the meeting room page shows a secret item’s title only while that item is under discussion', async (t) => {
   const {meeting, secretary, items} = await meetingCalledForToday(t, {
     items: [agendaItemInput({title: 'ห้ามเผย', secrecy: 'secret'})],
   })

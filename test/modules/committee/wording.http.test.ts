@@ -63,7 +63,7 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
 })
 
-test('the extract of a disciplinary item names the accused and has the chosen penalty in place of the dots', async (t) => {
+test('the extract of the minutes for a disciplinary item names the accused and fills the dotted blank with the chosen penalty', async (t) => {
   const office = await subcommitteeOffice(t)
   const {secretary, deps} = office
   await (await office.reported()).take('sent-to-committee', {to: 'province', words: 'เห็นด้วยกับคณะกรรมการ'})

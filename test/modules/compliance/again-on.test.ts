@@ -19,7 +19,10 @@ const asOf = '2026-11-15'
 const near = fc.integer({min: -40, max: 40}).map((days) => addDays(asOf, days))
 const perhaps = <T>(value: fc.Arbitrary<T>) => fc.oneof(value, fc.constant(null), fc.constant(undefined))
 
-/** A test-only rule subject. Its rules cover every way in which a rule can depend on the date. */
+/**
+ * A record type that exists only for this test. Its compliance rules cover every way in which a rule can depend on the
+ * date.
+ */
 const errand: Subject = {
   name: 'errand',
   label: {th: 'ธุระ', en: 'errand'},

@@ -32,7 +32,7 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
   const acts = fc.array(act(dayWithin(0, 2000)), {maxLength: 12})
   const recordsBegin = fc.option(dayWithin(0, 2000))
 
-  test(`${name}: one act fulfils at most one occurrence of a duty`, (t) => {
+  test(`${name}: performing a recurring duty once fulfils at most one of its occurrences`, (t) => {
     const property = fc.property(acts, recordsBegin, (all, beginsOn) => {
       const used = occurrences(all, beginsOn, today).flatMap(({facts}) => (facts.doneOn ? [facts.doneOn] : []))
       return used.every(
@@ -42,7 +42,7 @@ function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrenc
     t.notThrows(() => fc.assert(property, options))
   })
 
-  test(`${name}: a later act never turns a late or overdue occurrence into a met one`, (t) => {
+  test(`${name}: performing a recurring duty again later never turns a late or overdue occurrence into an on-time one`, (t) => {
     let breaches = 0
     const property = fc.property(acts, recordsBegin, act(dayWithin(2000, 2800)), (all, beginsOn, later) => {
       const after = occurrences([...all, later], beginsOn, dayOf(later))
@@ -86,7 +86,7 @@ testAllocation<IntervalAct>('intervals', {
   occurrences: intervalsOf,
 })
 
-test('intervals: an act that names an open round fulfils only that round', (t) => {
+test('for a duty repeated at intervals, an action recorded for a specific unfulfilled period fulfils only that period', (t) => {
   const today = addDays(startsOn, 2000)
   const property = fc.property(fc.array(intervalAct(dayWithin(0, 1999)), {maxLength: 6}), (acts) => {
     const before = intervalsOf(acts, null, today)
@@ -101,27 +101,30 @@ test('intervals: an act that names an open round fulfils only that round', (t) =
   t.notThrows(() => fc.assert(property, options))
 })
 
-/** Returns the start of the round that each act fulfils. All dates are given as days since the duty began. */
+/**
+ * Returns, for each time that a recurring duty was performed, the start of the period that the action fulfils. All
+ * dates are given as days since the duty began.
+ */
 function answeredStarts(...pairs: [day: number, named: number][]) {
   const acts = pairs.map(([day, named]) => ({day: addDays(startsOn, day), roundCountsFrom: addDays(startsOn, named)}))
   const rounds = intervalsOf(acts, null, addDays(startsOn, 2000))
   return acts.map((act) => daysBetween(startsOn, String(rounds.find((round) => round.act === act)?.countsFrom)))
 }
 
-test('intervals: when an earlier act shifts the rounds, a timely act stays timely and a late act takes the nearest round', (t) => {
+test('when a backdated action shifts a recurring duty’s periods, an on-time action stays on time and a late action moves to the nearest period', (t) => {
   t.deepEqual(answeredStarts([1000, 800], [150, 0]), [950, 0])
   t.deepEqual(answeredStarts([1000, 600], [150, 0]), [550, 0])
 })
 
-test('intervals: an act that names a future round fulfils the round in progress on its date', (t) => {
+test('an action recorded for a future period of a recurring duty fulfils the period in progress on the action’s date instead', (t) => {
   t.deepEqual(answeredStarts([500, 800]), [400])
 })
 
-test('intervals: a late act does not displace the round that a timely act of the same day names', (t) => {
+test('if an overdue period and the current period of a recurring duty are fulfilled on the same day, each action keeps its stated period', (t) => {
   t.deepEqual(answeredStarts([1000, 200], [1000, 800]), [200, 800])
 })
 
-test('an act without a stated year counts for its own year, and only a surplus act makes up for an earlier year', (t) => {
+test('an action with no stated year fulfils a yearly duty for the year of its date, and only a second action in that year covers a missed year', (t) => {
   const yearsOf = (...days: Day[]) => [
     ...allocateActsToYears(
       days.map((day) => ({day, forYear: null})),
@@ -132,7 +135,7 @@ test('an act without a stated year counts for its own year, and only a surplus a
   t.deepEqual(yearsOf('2029-01-10', '2029-02-10'), [2572, 2570])
 })
 
-test('a year after a skipped year counts from the end of that year, unless the act may have been done on paper', (t) => {
+test('after a yearly duty is skipped, the next deadline runs from the end of the skipped year, unless the duty may have been done before records began', (t) => {
   const countsFrom = (acts: YearlyAct[]) =>
     yearlyDutyDates({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
   t.is(countsFrom([{day: '2026-09-21', forYear: 2569}]), '2027-09-30')

@@ -10,7 +10,7 @@ const followUp = {rule: 'comptroller-general/finding-followed-up', days: 60}
 const report = {rule: 'state-audit/demand-reported', days: 60}
 const delay = {rule: 'public-sector-development/permission-delay-explained', days: 7}
 
-/** Arranges a duty whose first four rounds are overdue. */
+/** Sets up a recurring duty whose first four occurrences (rounds) are overdue. */
 async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
   const row = [...findings.deadlines, ...centre.deadlines].find((each) => each.rule === rule)
   if (!row) throw new Error(`${rule} has no row`)
@@ -31,7 +31,7 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
 }
 
 for (const duty of [followUp, report, delay]) {
-  test(`${duty.rule}: acts recorded through each round’s link and dated on its deadline meet those rounds, in any order`, async (t) => {
+  test(`${duty.rule}: each overdue occurrence is met by an action entered through its link and dated on its deadline, in any order of entry`, async (t) => {
     const {owner, answer, deadline, states} = await skippedRounds(t, duty)
     await answer(3, deadline(3))
     await answer(4, deadline(4))
@@ -41,7 +41,7 @@ for (const duty of [followUp, report, delay]) {
     t.regex((await owner.get(location)).text, /วันเริ่มนับเวลาของรอบที่(ดำเนินการ|เกี่ยวข้อง)/, 'the history names the round')
   })
 
-  test(`${duty.rule}: the form asks for the round only while several rounds are unanswered`, async (t) => {
+  test(`${duty.rule}: the form asks which occurrence of the duty is being fulfilled only if several are outstanding`, async (t) => {
     const {deps, owner, deadline, link} = await skippedRounds(t, duty)
     const href = await link(2)
     t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 ครบกำหนด /)
@@ -52,7 +52,7 @@ for (const duty of [followUp, report, delay]) {
 }
 
 for (const duty of [followUp, report])
-  test(`${duty.rule}: a late result links to the withdrawal of the act that answered its round`, async (t) => {
+  test(`${duty.rule}: the result for an occurrence that was fulfilled late links to the form that withdraws the late entry`, async (t) => {
     const {owner, answer, deadline, link, states} = await skippedRounds(t, duty)
     await answer(3, deadline(3))
     await answer(1, addDays(deadline(4), 1))
@@ -61,7 +61,7 @@ for (const duty of [followUp, report])
     t.is(await states(), 'open open met open due')
   })
 
-test('the correction of a delay letter changes its round, and keeps the round if the field is not sent', async (t) => {
+test('correcting a letter that explains a delay can change the reporting period it covers, and keeps the period if the field is omitted', async (t) => {
   const {deps, owner, answer, deadline, link, states} = await skippedRounds(t, delay)
   await answer(2, deadline(4))
   const href = await link(2)

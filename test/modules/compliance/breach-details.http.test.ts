@@ -16,7 +16,10 @@ import {pageText} from '../../support/audit/audit-figures.ts'
 import {idFromPath, postAccepted} from '../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 
-/** Arranges a duty and opens the form of its first result on the deadline. */
+/**
+ * Sets up a duty with a deadline and advances the clock to the deadline. Then opens the form to which the duty's first
+ * compliance result links.
+ */
 async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestRows, name: string) {
   const {rule, arrange} = orNotFound(deadlines.find((row) => row.rule.endsWith(name)))
   const duty = await arrange(t)
@@ -28,7 +31,7 @@ async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestRows, name:
   return {...duty, check, readResult, record, form: createLinkedForm(t, duty.owner, mend.href)}
 }
 
-test('a second reminder within one round does not count for the next round', async (t) => {
+test('reminding an agency twice in one reminder period does not fulfil the reminder that is due in the next period', async (t) => {
   const {deps, perform, form, check} = await arrangeDuty(t, centre, 'silent-agency-reminded')
   for (const day of ['2027-02-13', '2027-02-14']) await perform(day, form)
   setToday(deps, '2027-03-01')
@@ -37,7 +40,7 @@ test('a second reminder within one round does not count for the next round', asy
   t.like(await check(), [{state: 'met'}, {state: 'met'}])
 })
 
-test('a result with a late first step has the due date that its explanation states', async (t) => {
+test('if the first of a duty’s several deadlines is missed, the compliance result’s due date matches the date in its explanation', async (t) => {
   const {deps, perform, form, check, readResult} = await arrangeDuty(t, gifts, 'gift-reported')
   setToday(deps, '2027-03-01')
   await perform('2027-03-01', form)
@@ -58,7 +61,7 @@ test('changing the completion date of confirmed minutes records a reason and rej
   t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
 })
 
-test('a skipped reporting round is shown on the State Audit Office demand, and by its breach title in the look-back and the forecast', async (t) => {
+test('a skipped progress report on a State Audit Office demand is shown on the demand’s page, and as a breach in past results and the forecast', async (t) => {
   const {deps, owner, perform, form, record, check} = await arrangeDuty(t, findings, 'demand-reported')
   await perform('2027-03-06', form)
   t.notRegex(await pageText(owner, record.href), /ไม่ได้รายงานครั้งที่/)
@@ -89,7 +92,7 @@ test('the breach of an electronic meeting names the missing controls only', asyn
   t.notRegex(sentence, /แสดงตน/)
 })
 
-test('results for an unreviewed working paper and for a referral without an occurrence link to their forms', async (t) => {
+test('compliance results for an unreviewed working paper and for a referral to the governor link to the forms that fix them, even without an occurrence key', async (t) => {
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
   await createLinkedForm(t, chief.client, `${address}/papers/new`).send({
     title: 'ตรวจใบสำคัญ',
@@ -106,7 +109,7 @@ test('results for an unreviewed working paper and for a referral without an occu
   }
 })
 
-test('an office’s own rule links to the record when the module knows no form for it', async (t) => {
+test('a breach of an office-defined rule links to the record’s page if the module has no form that fixes the breach', async (t) => {
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
   await postAccepted(t, chief, `${address}/referrals/new`, {
     kind: 'obstruction',

@@ -107,7 +107,7 @@ test('a burst of changes schedules one check, which evaluates only the changed r
   t.like(await runComplianceCheck(deps), {judged: 12, changed: 3})
 })
 
-onBoth(test)('more than five hundred changes at once mark the whole subject for checking', async (t) => {
+onBoth(test)('changing more than five hundred records at once schedules a compliance check of all records of that type', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit)
   const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
@@ -210,7 +210,7 @@ test('an invalid rule library fails to load with an error that names the file', 
   t.regex(error?.message ?? '', /civil-service\/absence-over-15-days\.json: subject/)
 })
 
-test('checking a single rule leaves changes pending for the other rules', async (t) => {
+test('after a check of a single rule, changed records remain queued for checking against the other rules', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
@@ -302,7 +302,7 @@ test('an incremental check matches a full check after any sequence of changes an
 })
 
 onBoth(test)(
-  'an import of more officials than the SQL parameter limit marks the whole subject for checking',
+  'importing more officials than the SQL parameter limit schedules a compliance check of all officials',
   async (t) => {
     const {deps} = await province(t)
     const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}

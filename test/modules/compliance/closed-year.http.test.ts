@@ -9,7 +9,10 @@ import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial, depsWithToday} from './support.ts'
 
-/** A request for personal data of 2 August 2570 has no recorded answer on 30 September. Today is 5 October. */
+/**
+ * Sets up a request for personal data, dated 2 August 2570, that still has no recorded answer when the fiscal year ends
+ * on 30 September. The test's current date is 5 October.
+ */
 async function overdueAtYearEnd(t: ExecutionContext) {
   const {deps, as} = await setUpComplianceOffice(t)
   const {cookie} = await as({roles: ['privacy-officer']})
@@ -50,7 +53,7 @@ for (const [what, answeredOn, expected] of [
     t.like(await countsIn(2570), expected)
   })
 
-test('a breach corrected after 30 September still counts in its fiscal year, but is no longer open', async (t) => {
+test('a breach that is fixed after the fiscal year ends stays in that year’s totals, but is no longer shown as unresolved', async (t) => {
   const {deps, absent} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: null, retiresOn: '2060-10-01'})
   await runComplianceCheck(deps)
@@ -84,7 +87,7 @@ for (const [openedOn, status] of [
     )
   })
 
-test('a duty whose deadline has moved to the next year does not return to the closed year when it is missed', async (t) => {
+test('a missed deadline that had been extended into the next fiscal year is not reported as a breach of the previous year', async (t) => {
   const {deps, absent} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {onProbationSince: '2027-01-10', probationEvaluations: 0})
   await runComplianceCheck(depsWithToday(deps, '2027-09-30'))

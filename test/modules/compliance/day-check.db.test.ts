@@ -33,7 +33,7 @@ const ofDay = async (deps: Deps, day: string, rule = absence) =>
       .execute()
   ).map((row) => ({...row}))
 
-test('checking any other date leaves the current results unchanged', async (t) => {
+test('running a compliance check for a past or future date leaves the current results unchanged', async (t) => {
   const {deps, unit} = await office(t)
   const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})
@@ -62,7 +62,7 @@ test('checking any other date leaves the current results unchanged', async (t) =
   t.deepEqual(await deps.db.selectFrom('checkState').select(['asOf', 'checkedAt', 'law']).execute(), state)
 })
 
-test('pending changes stay pending after another date has been checked', async (t) => {
+test('changed records remain queued for the next compliance check after a check for a different date', async (t) => {
   const {deps, unit} = await office(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
@@ -71,7 +71,7 @@ test('pending changes stay pending after another date has been checked', async (
   t.like(await runComplianceCheck(deps), {standing: true, judged: 4, changed: 1})
 })
 
-test('a check as of the current results’ date uses the current results, whatever today’s date is', async (t) => {
+test('a check for the date on which the stored results were calculated reuses those results, even if today is a different date', async (t) => {
   const {deps, unit} = await office(t)
   await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})

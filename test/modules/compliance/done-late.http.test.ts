@@ -48,7 +48,7 @@ test('a duty done late stays a breach, but leaves the to-do lists and its assign
   t.regex((await chief.client.get(first)).text, /ดำเนินการแล้วแต่ล่าช้า.*70 วัน/s)
 })
 
-test('a reader who may not send the resolving form is told who can', async (t) => {
+test('a user who may not submit the form that fixes a breach is told which role can', async (t) => {
   const {governor, read, first} = await neglectedFinding(t)
   t.regex((await read(first)).mend.href, /follow-ups\?round=1$/)
   const {mend, ask} = (await governor.client.getJson(first)).json()
@@ -56,12 +56,12 @@ test('a reader who may not send the resolving form is told who can', async (t) =
   t.regex(ask, /ผู้ที่ดำเนินการเรื่องนี้ได้: .*ตรวจสอบ/)
 })
 
-test('the forecast names the next occurrence although earlier occurrences are breached', async (t) => {
+test('the forecast includes a recurring duty’s next deadline even if its earlier deadlines were missed', async (t) => {
   const {deps} = await neglectedFinding(t)
   t.regex(JSON.stringify(await forecastReport(deps, '2027-08-01', {})), /finding-followed-up[^}]*2027-07-10/)
 })
 
-onBoth(test)('a result stored before occurrences were introduced keeps its URL and assignment', async (t) => {
+onBoth(test)('a result that was stored before recurring duties had one result per occurrence keeps its URL and its assignee', async (t) => {
   const {deps, results, read, assignFirst, first} = await neglectedFinding(t)
   await assignFirst()
   await deps.db.deleteFrom('ruleResult').where('ruleId', '=', rule).where('occurrence', '<>', '1').execute()

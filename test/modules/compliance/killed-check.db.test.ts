@@ -45,7 +45,8 @@ onceOf(test)(
     const url = await freshDatabaseUrl()
     const first = open(url)
     const unit = await insertProvinceOrAgency(first, 'จังหวัดมุกดาหาร')
-    // Makes the test date the date of the current results, whatever the child process's clock says.
+    // Runs a check first, so that the stored results are dated with the test's date. The child process then treats that
+    // date as current, regardless of its own clock.
     await runComplianceCheck(first)
     const absent = {absentSince: '2026-12-01', absenceExcused: 0}
     const ids: string[] = []

@@ -5,7 +5,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial} from './support.ts'
 
-test("a rule's page shows each cited fact with its instrument, certainty and public source", async (t) => {
+test('a rule’s page shows each legal provision that it cites, with the name of the law, how well it is verified and where it is published', async (t) => {
   const {hr, model} = await setUpComplianceOffice(t)
   const path = '/compliance/rules/civil-service/pay-rise-eligibility'
   const [recalled, related] = (await model(path)).legalFacts

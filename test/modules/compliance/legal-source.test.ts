@@ -8,8 +8,8 @@ import {loadLegalFacts, shippedLegalFacts} from '#modules/compliance/legal-sourc
 import {tempFolder} from '../../support/folder.ts'
 
 /**
- * Prefixes of text that looks like a legal fact code but is not: encodings, vouchers, invoices and deliberately unknown
- * facts.
+ * Prefixes of strings that have the form of a legal reference code (such as DP-03) but are something else: encodings
+ * such as UTF-16, voucher and invoice numbers, and codes that are invalid on purpose.
  */
 const otherPrefixes = new Set(['UTF', 'PV', 'IV', 'XX'])
 
@@ -30,7 +30,7 @@ function findCodes(text: string): string[] {
 
 const findUnknownCodes = (text: string) => findCodes(text).filter((code) => !shippedLegalFacts().has(code))
 
-test('every code in the repository resolves to a legal fact', (t) => {
+test('every legal reference code used in the repository exists in the catalogue of legal sources', (t) => {
   const cited = globSync([
     '*.md',
     '{bench,bin,docs,migrations,rules,src,test,views}/**/*.{ts,js,mjs,json,hbs,md,css,txt}',
@@ -44,7 +44,7 @@ test('every code in the repository resolves to a legal fact', (t) => {
   )
 })
 
-test('an unknown code is found in every notation, and a known code is accepted', (t) => {
+test('the scan for legal reference codes reports unknown codes in every notation, and accepts known codes', (t) => {
   t.deepEqual(findUnknownCodes('DP-03, GIAS 13.6, OMB66 27, UTF-16'), [])
   t.deepEqual(findUnknownCodes('DP-99, GIAS 99.1, OMB66 99, QQ-01'), ['DP-99', 'GIAS 99.1', 'OMB66 99', 'QQ-01'])
   for (const text of ['MT-97\n// to MT-99', 'MT-97..99', 'MT-97–MT-99', 'MT-97,98/99'])
@@ -52,7 +52,7 @@ test('an unknown code is found in every notation, and a known code is accepted',
   t.deepEqual(findUnknownCodes('GIAS 99.1–99.3'), ['GIAS 99.1', 'GIAS 99.2', 'GIAS 99.3'])
 })
 
-test('every fact has the same numbers in Thai and English, and can be described in both', (t) => {
+test('every summary of a legal provision contains the same numbers in Thai and English, and can be displayed in both languages', (t) => {
   const findNumbers = (text: string) => [...new Set(text.match(/\d+(?:[.,]\d+)*/g))].sort()
   for (const {code, statement} of shippedLegalFacts().values()) {
     t.deepEqual(findNumbers(statement.th), findNumbers(statement.en), code)
@@ -86,7 +86,7 @@ test('a malformed entry is refused, and a valid entry is loaded', (t) => {
   t.throws(() => load(valid, valid), {message: /defined twice/})
 })
 
-test('unknown codes are left out of a description, and a fact without a source says why it has none', (t) => {
+test('describing legal references skips unknown codes, and explains why a provision has no published source', (t) => {
   const facts = describeLegalFacts(['office', 'XX-01', 'SL-02', 'PD-07'], {lang: 'en', t: translator('en')})
   t.deepEqual(
     facts.map(({code}) => code),

@@ -11,7 +11,10 @@ import {depsWithToday, insertCompliantOfficial} from './support.ts'
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const own = {source: 'office', reason: 'นโยบายของจังหวัด', fromDay: '15/1/2570'}
 
-/** Sets up an office-defined practice rule that the absent official's record has failed since 8 January. */
+/**
+ * Sets up a rule that the office added as good practice rather than law. The record of the fixture's absent official
+ * has failed this rule since 8 January.
+ */
 async function withPractice(t: ExecutionContext) {
   const office = await setUpComplianceOffice(t)
   const {deps, save, approve, model} = office
@@ -42,7 +45,7 @@ test('confirming a rule as law does not reclassify the results of earlier dates,
   t.deepEqual(['2027-01-14', '2027-01-15'].map(certainty), ['practice', 'confirmed-office'])
 })
 
-test('confirming a duty does not make its parameter law until a legal text confirms that value too', async (t) => {
+test('confirming that the law imposes a duty does not make the rule’s time limit legally binding until that number is confirmed too', async (t) => {
   const {hr, save, approve, model, path, today} = await withPractice(t)
   const change = await save(`${path}/confirmation`, {clause: 'ข้อ 1'})
   t.regex((await model(change)).lines.join(), /“2” ไม่ได้ยืนยันจากตัวบท/)
@@ -54,7 +57,7 @@ test('confirming a duty does not make its parameter law until a legal text confi
   t.like((await model(path)).versions, [{parameters: [{unconfirmed: false}]}, {parameters: [{unconfirmed: true}]}])
 })
 
-test('failing a confirmed parameter is a breach, even if another parameter is office-defined', async (t) => {
+test('exceeding a limit that is confirmed in the law is a breach, even if the office chose another limit of the same rule', async (t) => {
   const {deps, treasury, save, approve, model} = await setUpComplianceOffice(t)
   const onProbation = (onProbationSince: string) =>
     insertCompliantOfficial(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})

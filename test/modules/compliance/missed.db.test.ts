@@ -20,8 +20,8 @@ const missed = 'ไม่เป็นไปตามแนวปฏิบัต�
 const probation = 'civil-service/probation-evaluated'
 
 /**
- * Sets up an office that requires probation evaluations after four months, not six. One official is late only by that
- * value, another also by law.
+ * Sets up an office that requires probation evaluations after four months instead of six. One official's evaluation has
+ * missed only the office's own deadline, and another's has also missed the legal deadline.
  */
 async function strictOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -41,7 +41,7 @@ async function strictOffice(t: ExecutionContext) {
 
 const labels = (items: {record: {label: string}}[]) => items.map(({record}) => record.label)
 
-test('lateness by an office-defined value alone is shown as a departure from practice, on the record and on the result page', async (t) => {
+test('missing only the office’s own deadline is shown as a departure from practice rather than a breach of law, on the record and result pages', async (t) => {
   const {hr, id} = await strictOffice(t)
   const [item] = (await hr.getJson('/compliance/results?q=ห้าเดือน&outcome=breached')).json().items
   t.like(item, {outcome: 'breached', missed: true})
@@ -95,7 +95,7 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
 
-quick(test)('the command line reports a failed practice rule as missed', async (t) => {
+quick(test)('the command line reports the failure of a good-practice rule with the outcome "missed"', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
   const {output} = await evalRule(shippedCatalogue({modules}), question, ({key}) => key)
@@ -134,7 +134,7 @@ for (const format of earlyFormats)
     t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
   })
 
-test('the migration marks past results as missed if they failed only a practice or an office-defined deadline', async (t) => {
+test('the migration sets the "missed" flag on past results that failed only a good-practice rule or an office-defined deadline', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gift = (inTime: boolean) => [['reportedOn', 'onOrBefore', '2026-01-31', '2026-01-03', inTime]]
   const past = [
@@ -156,7 +156,7 @@ test('the migration marks past results as missed if they failed only a practice 
     recordedAt: '2026-03-01T00:00:00.000Z',
     grounds: JSON.stringify({reasons}),
   }))
-  // The table does not have its later columns yet.
+  // The cast is needed because the old database lacks the columns that later migrations add to this table.
   await db
     .insertInto('ruleResultPast')
     .values(rows as never)

@@ -35,7 +35,7 @@ const said = (from: string, to: string | null, value: string | null, version: nu
   version,
 })
 
-quick(test)('the latest value applies during its period, and earlier values apply before and after it', (t) => {
+quick(test)('where the periods of a parameter’s values overlap, the most recently entered value applies, and older values apply outside its period', (t) => {
   const rows = [
     said('2027-01-01', null, '8', 1),
     said('2027-03-01', '2027-03-31', '7', 2),

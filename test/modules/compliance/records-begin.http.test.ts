@@ -50,7 +50,7 @@ test('a new province that starts in January with 400 officials and an audit unit
   t.true((await breached(deps)).includes(independence))
 })
 
-test('a module’s records start date overrides the office’s', async (t) => {
+test('a module’s own start date for record keeping overrides the office-wide start date', async (t) => {
   const {deps, start, addUnits} = await newOffice(t)
   await start()
   await addUnits()
@@ -60,7 +60,7 @@ test('a module’s records start date overrides the office’s', async (t) => {
   t.true((await breached(deps)).includes(independence))
 })
 
-test('an act missing from before the records start date is undecided, but a recorded or later failure is a breach', async (t) => {
+test('a duty that was due before record keeping began is undecided if nothing is recorded, but a recorded or later failure is a breach', async (t) => {
   const deps = await testDeps(t)
   const catalogue = currentRuleCatalogue(deps)
   const calendar = await holidayCalendar(deps.db)

@@ -14,7 +14,9 @@ const monthlyReport = 'interior/monthly-report-sent'
 const charter = 'comptroller-general/charter-reviewed-yearly'
 const {rules} = releasedRules(3)
 
-/** Returns a rule as data format 3 exported it, optionally with other parameter values. */
+/**
+ * Returns a rule as it was exported by the release that used data format 3, optionally with different parameter values.
+ */
 function exportedRule(id: string, numbers = {}) {
   const released = rules.find(({file}) => file.id === id)!
   const file = ruleSchema.parse(released.file)
@@ -89,7 +91,8 @@ for (const format of releasedFormats.filter((each) => each >= 3))
           .where('ruleId', '=', ruleId)
           .orderBy('subjectId', 'desc')
           .executeTakeFirstOrThrow()
-      // The example confirms independence on 15 January 2027, which is in time by the shipped 12 months.
+      // In the example data, the audit unit confirms its independence on 15 January 2027. That meets the default limit
+      // of 12 months, but breaches the imported limit of 2 months.
       t.like(await latestResult(independence), {outcome: 'breached', dueOn: '2026-11-30'})
       t.regex((await latestResult(monthlyReport)).dueOn ?? '', /-20$/)
       t.is((await latestResult(charter)).dueOn, '2027-03-30')

@@ -8,7 +8,7 @@ import {employeeRound} from '../../support/salary/ordered-round.ts'
 
 const readResult = async (reader: Client, id?: string) => (await reader.getJson(`/compliance/results/${id}`)).json()
 
-test('a result links to each step of an order, and gives the signer and the staff their own forms', async (t) => {
+test('the compliance result for a pay rise order links to the order’s next step, with different forms for the signer and for HR staff', async (t) => {
   const office = await employeeRound(t)
   const {deps, hr, governor} = office
   setToday(deps, '2026-12-30')

@@ -4,13 +4,19 @@ import type {Certainty} from '#core/rules'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {type LegalFact, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
 
-/** For each rule certainty that is shown without a warning, the certainties that its cited facts may have. */
+/**
+ * Maps a rule's certainty level (how well it is verified against the law) to the levels allowed for the legal
+ * provisions that it cites. Only levels that are displayed without a warning are listed.
+ */
 const supportedBy: Partial<Record<Certainty, LegalFact['certainty'][]>> = {
   confirmed: ['confirmed'],
   'confirmed-sister': ['confirmed', 'confirmed-sister'],
 }
 
-/** Rules that use only the checked part of a less certain fact, or that report the unchecked part as missed. */
+/**
+ * Rules that may cite a legal provision that is less well verified than the rule. Each relies only on the verified part
+ * of the provision, or treats a failure of the unverified part as a departure from practice.
+ */
 const explained: Record<string, string> = {
   'civil-service/employee-leave-paid LV-13': 'The paid days were read in the guidance of other agencies.',
   'civil-service/employee-vacation-days LV-13': 'The vacation days were read in the guidance of other agencies.',
@@ -23,7 +29,7 @@ const explained: Record<string, string> = {
   'prime-minister/vacation-after-six-months LV-13': 'The doubts concern maternity and ordination leave.',
 }
 
-test('no rule claims more certainty than a fact that it cites, unless the difference is explained', (t) => {
+test('no rule is marked as better verified than a legal provision that it cites, unless it is listed as an exception', (t) => {
   const weakerFacts = [...shippedCatalogue({modules}).rules.values()].flatMap(({id, citation}) =>
     [citation.fact]
       .flat()
@@ -33,7 +39,7 @@ test('no rule claims more certainty than a fact that it cites, unless the differ
   t.deepEqual(weakerFacts.sort(), Object.keys(explained).sort())
 })
 
-test('a rule that is confirmed in the text of the law cites at least one wholly confirmed fact', (t) => {
+test('a rule marked as verified against the legal text cites at least one fully verified provision', (t) => {
   const confirmed = [...shippedCatalogue({modules}).rules.values()].filter(
     ({citation}) => citation.certainty === 'confirmed',
   )

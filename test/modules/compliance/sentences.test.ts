@@ -24,14 +24,15 @@ test('an explanation states the finding’s due date even though the rule has no
   t.regex(formatResultSentence(rule, evaluation, 'th'), /1 กุมภาพันธ์ พ\.ศ\. 2570/)
 })
 
-test('the explanation of every shipped late test case states the date of the late act, in both languages', async (t) => {
+test('for every built-in rule example of a duty done late, the explanation states the date on which it was done, in both languages', async (t) => {
   const catalogue = shippedCatalogue({modules})
   const undated: string[] = []
   let lateCases = 0
   for (const rule of catalogue.rules.values())
     for (const {name, asOf, facts} of rule.cases.filter(({expect}) => expect === 'breached')) {
       const evaluation = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar: shippedCalendar()})
-      // Only a breach without a deadline needs the facts, and such a breach is never late.
+      // Empty `facts` are enough here. `breachState` reads them only for a breach without a deadline, which is never
+      // classified as late.
       if (breachState(rule, evaluation, {facts: {}, asOf}) !== 'late') continue
       lateCases += 1
       const applies = rule.versions.find(({from}) => from === evaluation.version)?.applies

@@ -104,7 +104,7 @@ test('a past year shows the results as of its last day, with the breaches found 
   t.like(page.notice, {title: 'มีผลการตรวจไม่ครบทั้งปี'})
 })
 
-test('the current year shows today’s results; a departure does not count as a fix, and a breach fixed the same day is omitted', async (t) => {
+test('the current year’s page shows today’s results, does not treat an official’s leaving as fixing a breach, and omits breaches fixed the same day', async (t) => {
   const {deps, province} = await office(t)
   const {client, year} = await reader(t, deps, 'hr-head', province)
   const page = await year(2570)

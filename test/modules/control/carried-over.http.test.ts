@@ -25,7 +25,7 @@ async function officeWithWeakness(t: ExecutionContext) {
   return {...office, head: first.head, callTreasury}
 }
 
-test('a successor agency follows up a merged agency’s improvements once, even after a second merger', async (t) => {
+test('after a merger, the successor agency follows up the former agency’s control improvements without duplicates, even after a second merger', async (t) => {
   const {merge, send, head, callTreasury} = await officeWithWeakness(t)
   const own = await callTreasury('2568')
   await send(head, `${own}/components`, controlComponentsInput)
@@ -44,7 +44,7 @@ test('a successor agency follows up a merged agency’s improvements once, even 
   t.is((await readControlSection(head, next, 'rows')).entries.length, 2)
 })
 
-test('an agency asked for an assessment before its merger follows up its improvements in its own assessment', async (t) => {
+test('an agency that was asked for a control assessment before it merged follows up its improvements itself, not through its successor', async (t) => {
   const {merge, send, call, head} = await officeWithWeakness(t)
   const {first, second} = await call('2568')
   await merge(land, treasury)

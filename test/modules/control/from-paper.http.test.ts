@@ -30,7 +30,7 @@ async function officeOf(t: ExecutionContext) {
   return {...office, second: audit.chief, governorId: audit.governor.accountId, record, correct, withdraw}
 }
 
-test('an agency’s assessment recorded from paper counts from the letter’s date, so it is not late', async (t) => {
+test('an agency’s assessment that was submitted on paper is dated by its letter, so entering it after the deadline does not make it late', async (t) => {
   const {secretary, auditor, send, call, record, correct, withdraw} = await officeOf(t)
   const {report, first} = await call()
   await send(secretary, `${first.own}/rows/new`, controlRowInput)
@@ -69,7 +69,7 @@ test('a report signed and sent on paper needs no agency assessment or review in 
   t.is(await state(), before)
 })
 
-test('a risk plan counts from the day on which it was approved on paper', async (t) => {
+test('a risk plan that was approved on paper takes effect on its approval date, not the date of entry', async (t) => {
   const {deps, secretary, second, governorId, send, live, record, correct, withdraw} = await officeOf(t)
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.is(await record(plan), 409, 'it has no risks')
@@ -93,7 +93,7 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   )
 })
 
-onceOf(test)('amending a signed report keeps both versions, and the first sending date counts', async (t) => {
+onceOf(test)('amending a signed control report keeps both versions, and the deadline is checked against the date on which the first was sent', async (t) => {
   const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
   const {report, reviewed, merge, review} = await call()
   const found = await watchWrites(deps)

@@ -3,7 +3,7 @@ import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {controlOfficeOnPaper, plannedRiskInput} from '../../support/control/paper-year.ts'
 import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
-test('the completeness of a paper report’s forms is undecided until they are recorded', async (t) => {
+test('for a control report signed on paper, the rule that requires all forms stays undecided until the forms are recorded', async (t) => {
   const office = await controlOfficeOnPaper(t)
   await office.send(`${await office.signedReport()}/sending`, {letter: 'มห 1', sentOn: '2026-11-25'})
   t.like(await checkAndListRuleResults(office, 'comptroller-general/internal-control-forms-complete'), [
@@ -11,7 +11,7 @@ test('the completeness of a paper report’s forms is undecided until they are r
   ])
 })
 
-test('a risk plan approved late counts as late rather than open while its report is not yet due', async (t) => {
+test('a risk plan that was approved late is shown as done late, not as outstanding, while the report on the plan is not yet due', async (t) => {
   const office = await controlOfficeOnPaper(t)
   setToday(office.deps, '2027-01-15')
   await office.send(`${office.plan}/risks/new`, plannedRiskInput)
@@ -21,7 +21,7 @@ test('a risk plan approved late counts as late rather than open while its report
   ])
 })
 
-test('a report on risks from paper can be corrected, and its withdrawal restores the approved plan', async (t) => {
+test('a risk report that was signed on paper can be corrected, and withdrawing it returns the risk plan to the approved status', async (t) => {
   const {deps, owner, plan, send, sign, recordResult} = await controlOfficeOnPaper(t)
   const stored = () =>
     deps.db

@@ -115,7 +115,7 @@ test('the governor’s approval request opens with a warning if the auditors fou
   t.regex((await governor.client.get(second)).text, /ยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค\.1.*หนังสือรับรอง/s)
 })
 
-test('Por Kor 1 certifies management’s verdict, and notes when the auditors signed a worse opinion', async (t) => {
+test('the internal control certificate (form Por Kor 1) states management’s verdict, and notes if the auditors’ opinion is less favourable', async (t) => {
   const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
   const {report, reviewed, merge} = await call()
   const certificate = async () => (await secretary.client.get(`${report}/print/1`)).text
@@ -132,7 +132,7 @@ test('Por Kor 1 certifies management’s verdict, and notes when the auditors si
   t.regex(await certificate(), /ของหน่วยงานยังไม่เพียงพอตาม.*ยังไม่แบ่งแยกหน้าที่.*\(ผู้ว่า\)/s)
 })
 
-onceOf(test)('the text of an agency that submits late is offered at the next merge', async (t) => {
+onceOf(test)('text from an agency’s late assessment is suggested the next time the secretary consolidates the assessments', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {report, reviewed, second} = await call()
   await reviewed()
@@ -248,7 +248,7 @@ test('a row form shows all its errors at once, and a conflict with a second tab 
   t.deepEqual(fieldsOf(again.text), ['fiscalYear'])
 })
 
-test("last year's rows are evaluated anew and their improvements followed up", async (t) => {
+test('assessment rows copied from last year must be evaluated again, and their planned improvements must be followed up', async (t) => {
   const {call, send, secretary} = await officeOf(t)
   await (await call()).reviewed()
   const {first, report, merge, review} = await call('2570')
@@ -335,7 +335,7 @@ test('the secretary cannot open the form in which the auditors write their revie
 })
 
 onceOf(test)(
-  'Por Kor 1 requires an explicitly chosen verdict, and counts the agencies that were never asked to assess',
+  'the internal control certificate (form Por Kor 1) has no default verdict, and states how many agencies were never asked for an assessment',
   async (t) => {
     const {call, secretary} = await officeOf(t)
     const {report, first, merge} = await call()

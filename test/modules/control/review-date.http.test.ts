@@ -3,7 +3,7 @@ import {auditOffice} from '../../support/audit/audit-office.ts'
 import {scan} from '../../support/audit/audit-paper.ts'
 import {controlOffice, readControlPage, submitControlForm} from '../../support/control/control.ts'
 
-test('Por Kor 6 shows the entered date, which must fall between the agencies’ forms and the submission for approval', async (t) => {
+test('the auditors’ review (form Por Kor 6) shows the entered date, which must be between the agencies’ submissions and the approval request', async (t) => {
   const {call, send, secretary, auditor, chief} = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
   const {report, first, merge} = await call()
   await first.write()

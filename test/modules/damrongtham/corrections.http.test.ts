@@ -24,7 +24,7 @@ async function office(t: ExecutionContext) {
 const typed = {what: 'สะพานขาด', channel: 'มาด้วยตนเอง', nature: 'complaint'}
 const photo = {field: 'files', name: 'ผิด.png', bytes: sampleFileBytes.png}
 
-test('a new office must confirm a receipt date in 2569, and correcting it to 2570 assigns a new number', async (t) => {
+test('a receipt date that is a year in the past requires confirmation even in a new office, and correcting its year renumbers the petition', async (t) => {
   const {start, addUnits, as, deps} = await newOffice(t)
   await start({modules: ['damrongtham', 'integrity', 'committee']})
   const officer = await as('centre-officer', (await addUnits()).named('จังหวัดยโสธร').id)
@@ -137,7 +137,7 @@ test('notes and visits can be withdrawn, but the petitioner’s additions cannot
   t.is((await post(matter, `notes/${added.id}/withdrawal`, {reason: centreCorrectionReason})).status, 409)
 })
 
-test('a matter that the head withdraws as a mistake leaves counts and compliance checks, and its referral can resume after reopening', async (t) => {
+test('a petition withdrawn as a mistake is excluded from statistics and compliance checks, and its referral can resume if it is reopened', async (t) => {
   const {sorted, officer, head, take, follow, deps} = await office(t)
   const matter = await sorted()
   const link = await matter.sent()
@@ -158,7 +158,8 @@ test('a matter that the head withdraws as a mistake leaves counts and compliance
 })
 
 /**
- * The entries that must precede each type of referral entry. Null for revealing the informant, which cannot be undone.
+ * For each type of entry on a referral to an agency, the entries that the test must record first. The value is null for
+ * revealing the informant's name, which cannot be undone.
  */
 const before: Record<LinkActName, LinkActName[] | null> = {
   receipt: [],
@@ -230,7 +231,7 @@ test('an answer is recorded from its letter, and the dates of earlier entries ca
   t.like(await link.row(), {state: 'answered', dueOn: '2027-02-04', reportedOn: '2027-02-03'})
 })
 
-test('a correction cannot name a secret petitioner, and a withdrawal revives no referral that was replaced or whose matter is closed', async (t) => {
+test('a corrected referral entry cannot name a secret petitioner, and an ended referral cannot be restored once it is replaced or its petition is closed', async (t) => {
   const {sorted, officer, head, take} = await office(t)
   const matter = await sorted({petitionerKind: 'secret'})
   const first = await matter.sent()

@@ -64,7 +64,7 @@ test('neither a merge nor a late withdrawal removes the breach of an overdue rep
   t.deepEqual(await states(situation, answerRule), [])
 })
 
-test('a matter that belonged with HR still breaches the routing rule if the centre solved it without a reason', async (t) => {
+test('solving a petition that should have gone to HR breaches the routing rule if the centre gave no reason for keeping it', async (t) => {
   const office = await triagedMatter(t)
   await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
@@ -72,7 +72,7 @@ test('a matter that belonged with HR still breaches the routing rule if the cent
   t.like(await checkAndListRuleResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
 })
 
-test('undated consumer notices are met only if the sheet was saved in time, and their date can be added after the matter is closed', async (t) => {
+test('notices to a consumer without a date are on time only if the dispute form was saved in time, and the date can be added after closure', async (t) => {
   const office = await consumerDispute(t)
   const {deps, matter, on, take} = office
   const savedAt = (recordedAt: string) =>
@@ -90,7 +90,7 @@ test('undated consumer notices are met only if the sheet was saved in time, and 
   t.deepEqual(await states(office, noticeRule), ['met'])
 })
 
-test('a sheet that is sent without the date of the notices keeps the recorded date', async (t) => {
+test('saving a consumer dispute form without the date on which the consumer was given the required notices keeps the recorded date', async (t) => {
   const office = await consumerDispute(t)
   office.on('2027-02-01')
   await office.take('sheet', {...consumerSheet, notices: [...consumerNotices], noticesToldOn: '2027-01-20'})
@@ -106,7 +106,7 @@ test('a second mediation meeting that was held in time can be recorded after the
   t.deepEqual(await states(office, 'consumer-protection/mediation-in-90-days'), ['met'])
 })
 
-test('a missed delay explanation is a task until the decision, and its letter can be recorded afterwards', async (t) => {
+test('an overdue letter explaining a permit’s delay stays a task until the application is decided, and can be recorded after the decision', async (t) => {
   const office = await permissionRequest(t)
   const {deps, on, take} = office
   on('2027-02-14')

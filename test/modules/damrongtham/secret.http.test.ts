@@ -17,7 +17,9 @@ const photo = {field: 'files', name: `${maker}.jpg`, bytes: jpeg()}
 async function centre(t: ExecutionContext) {
   const links = await linkOffice(t)
   const office = {...links, ...(await setUpPetitionPortals(t, links))}
-  /** The page of a matter and every file that it links. */
+  /**
+   * Returns the text of a petition's page and of every file that the page links to, as the user `who` receives them.
+   */
   async function reachedBy(who: Client, path: string): Promise<string> {
     const {text} = await who.get(path)
     const files = await Promise.all([...new Set(text.match(/\/files\/\w+/g))].map((href) => who.get(href)))
@@ -58,7 +60,7 @@ test('a file that may identify an anonymous petitioner is available only to the 
   t.is((await head.get(`${other.address}/reveal/files/${id}`)).status, 404)
 })
 
-test('a secret petitioner can have an identifying file sealed, and a named petitioner’s files are not sealed', async (t) => {
+test('a secret petitioner can have access restricted to an upload that identifies them, and a named petitioner’s uploads are not restricted', async (t) => {
   const {send, sealed} = await centre(t)
   const named = await send(namedPetitionerInput)
   await named.visitor.upload('/tell/follow/files', {reference: named.reference}, commented)
@@ -68,7 +70,7 @@ test('a secret petitioner can have an identifying file sealed, and a named petit
   t.is((await sealed()).length, 1)
 })
 
-test('files uploaded by the centre are sanitised or sealed for a secret petitioner, even if secrecy is requested later', async (t) => {
+test('files that the centre uploads for a secret petitioner are stripped of metadata or restricted, even if secrecy is requested later', async (t) => {
   const {officer, deps, reachedBy, take} = await centre(t)
   const entry = {what: 'ฝายแตก', channel: 'จดหมาย', nature: 'complaint', name: kham.name}
   for (const petitionerKind of ['secret', 'person']) {
@@ -80,7 +82,7 @@ test('files uploaded by the centre are sanitised or sealed for a secret petition
   }
 })
 
-test('sealed files stay sealed when the matter goes to HR', async (t) => {
+test('files that may identify the petitioner stay restricted when the petition is handed over to HR', async (t) => {
   const {send, take, deps} = await centre(t)
   const one = await send()
   await one.visitor.upload('/tell/follow/files', {reference: one.reference, showsWriter: 'yes'}, photo)
@@ -88,7 +90,7 @@ test('sealed files stay sealed when the matter goes to HR', async (t) => {
   t.deepEqual(await deps.db.selectFrom('file').select('subject').execute(), [{subject: 'Complainant'}])
 })
 
-test('sealed files are destroyed with their matter', async (t) => {
+test('destroying a petition also deletes the restricted files that may identify its petitioner', async (t) => {
   const {send, sealed, bySystem} = await centre(t)
   const {id, visitor, reference} = await send()
   await visitor.upload('/tell/follow/files', {reference}, commented)
@@ -137,7 +139,7 @@ test('the petitioner’s name is redacted from a sent referral when they ask for
   t.deepEqual([/บัวลา/.test(text), /แจ้งว่าถนนขาด/.test(text)], [false, true])
 })
 
-test("a consumer's sheet, which firm and sub-committee read, does not name a secret buyer", async (t) => {
+test('a consumer dispute form is rejected if it names a secret buyer, because the business and the subcommittee read it', async (t) => {
   const {secret, officer} = await centre(t)
   const one = await secret()
   await one.put({nature: 'consumer'})

@@ -75,7 +75,7 @@ test('a notification requires a channel that reaches the petitioner and a valid 
   t.deepEqual(listInvalidFields(refused), ['way', 'onDay', 'words'])
 })
 
-test('a letter is archived as sent, and the petitioner’s address appears only on the copy made after a reveal', async (t) => {
+test('a letter to a petitioner is archived as it was sent, and is printed with the address only after the petitioner’s identity is unlocked', async (t) => {
   const {matter, take, officer, governor, contact, head, deps} = await centreWithPortal(t)
   const one = await matter({replyWay: 'letter'})
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017.1/9', words: 'ส่งช่างไปแล้ว'})
@@ -94,7 +94,7 @@ test('a letter is archived as sent, and the petitioner’s address appears only 
     t.notRegex(page.text, /บัวลา/)
 })
 
-test('the head closes and reopens matters, an officer closes advice matters, and a matter with an agency can be closed only as withdrawn', async (t) => {
+test('the head closes and reopens petitions, an officer closes requests for advice, and a petition awaiting an agency can be closed only as withdrawn', async (t) => {
   const {matter, take, post, head, governor, rowOf} = await centreWithPortal(t)
   const one = await matter()
   const advice = await matter({nature: 'advice'})

@@ -85,7 +85,7 @@ test('the Chief signs for the governor only the letters that a recorded delegati
   t.deepEqual(await signedForGovernor(), [true, true])
 })
 
-test('the scan of a letter to a petitioner opens only after a reveal; a handover moves the scan and keeps the letter', async (t) => {
+test('the scan of a letter to a petitioner opens only after the identity is unlocked; a handover to HR moves the scan but not the letter', async (t) => {
   const {deps, sorted, notify, rewordAndNumber, take, as, bySystem, officer, head, governor} = await centre(t)
   const matter = await sorted()
   const print = await notify(matter)

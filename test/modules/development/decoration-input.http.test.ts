@@ -6,7 +6,7 @@ import {uploadAndPreview, uploadCsvLines} from '../../support/services/sent-tabl
 const importPath = '/duties/decorations/import'
 const table = (...rows: string[]) => ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', ...rows.map((row) => `นายสมชาย ใจดี,${row}`)]
 
-test('nominating a different class requires a reason and cannot be done for oneself, and the service medal can be chosen from the same row', async (t) => {
+test('nominating an official for another decoration than suggested, including the service medal, requires a reason and is not allowed for oneself', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const path = '/duties/decorations?view=reach'
   const choice = {ids: `${official.id}-order`, decoration: serviceMedal, ground: 'นับเวลาราชการทหาร'}
@@ -48,13 +48,13 @@ test('the import reports all invalid cells at once, and skips the importing user
   t.like(await uploadAndPreview(self, importPath, table('บ.ม.,28/7/2560')), {taken: 0, rows: {skipped: [2]}})
 })
 
-test('a row without a name belongs to the person above, and a date before the appointment is noted', async (t) => {
+test('in a decorations import, a row without a name belongs to the person above, and an award dated before their appointment gets a warning', async (t) => {
   const {hr} = await hrDesk(t)
   const rows = [...table('บ.ม.,5/12/2545'), ',จ.ม.,28/7/2563', '-,ต.ม.,28/7/2566', ',รวม,3', ',ลงชื่อ,1/1/2570']
   t.like(await uploadAndPreview(hr, importPath, rows), {taken: 3, rows: {noted: [2]}})
 })
 
-test('a roster may list people who have no decoration', async (t) => {
+test('a decorations import skips rows of people who have no decoration', async (t) => {
   const {hr} = await hrDesk(t)
   t.like(await uploadAndPreview(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {
     taken: 1,

@@ -31,7 +31,7 @@ function textOf(more: Partial<Career>): string {
 }
 
 quick(test)(
-  'an official qualifies for the highest class whose conditions are met, or else all unmet conditions are listed',
+  'an official is eligible for the highest royal decoration whose conditions are met, and otherwise all unmet conditions are listed',
   (t) => {
     const skilled = {grade: 'ทั่วไป ชำนาญงาน', ...had('ต.ม.', 2560)}
     const cases: [Partial<Career>, string][] = [
@@ -124,7 +124,7 @@ test('HR can nominate an ineligible official with a reason, is warned when eligi
   t.like((await page(list('not'))).items, [{id: ids}])
 })
 
-test('an official is not eligible while an earlier year’s nomination awaits the gazette', async (t) => {
+test('an official is not eligible for a decoration while an earlier year’s nomination awaits announcement in the Royal Gazette', async (t) => {
   const {hr, page, official} = await hrDesk(t)
   const ids = `${official.id}-order`
   await hr.post(list('reach'), {ids})

@@ -52,7 +52,7 @@ test('the plan is reworded, signed, frozen, and amended with a reason', async (t
   t.true((await print('&as=word')).startsWith('PK'))
 })
 
-test('an approval from paper counts from its own date, and can be corrected and withdrawn', async (t) => {
+test('a development plan approval that was signed on paper takes effect on its signing date, and can be corrected and withdrawn', async (t) => {
   const {deps, hr, province, path, page, print, setAims} = await officeWithDocument(t)
   await setAims('พัฒนาทีม')
   await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput())
@@ -69,7 +69,7 @@ test('an approval from paper counts from its own date, and can be corrected and 
   t.notRegex(await print(), /อดีต/)
 })
 
-test('changing a decoration class blocks signing of the submitted list, but later steps need no amendment', async (t) => {
+test('changing a nominee’s decoration blocks signing of the submitted list, but recording a nomination’s progress needs no amendment of the list', async (t) => {
   const {hr, path, page, official, propose, sign, print} = await officeWithDocument(t, 'decoration-list')
   const step = (view: string, fields = {}) =>
     postAcceptedForm(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
@@ -109,7 +109,7 @@ test('after an amendment from paper is withdrawn, the previous approved text is 
   t.regex(await print(), /พัฒนาทีม.*เกรียง/s)
 })
 
-test('the proposer and the signer are warned of a class that was granted already', async (t) => {
+test('the proposer and the signer are warned if a nominee already holds the proposed decoration', async (t) => {
   const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
   const choice = {ids: `${official.id}-order`, decoration: 'ทวีติยาภรณ์ช้างเผือก (ท.ช.)', ground: 'ตามที่กรมแจ้ง'}
   await postAcceptedForm(t, hr, '/duties/decorations?view=reach', choice)
@@ -155,7 +155,7 @@ for (const [decoration, expected] of [
   ['ประถมาภรณ์มงกุฎไทย (ป.ม.)', /เสนอขอต่างจากชั้นตามเกณฑ์ ซึ่งได้แก่ \S+ภรณ์/],
   [serviceMedal, /เสนอขอโดยยังไม่ถึงเกณฑ์/],
 ] as const)
-  test(`the signer is told that HR's choice of ${decoration} differs from the table`, async (t) => {
+  test(`the signer is warned that the decoration chosen by HR (${decoration}) differs from the one in the eligibility table`, async (t) => {
     const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
     const ids = `${official.id}-order`
     await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids})
@@ -171,7 +171,7 @@ for (const [decoration, expected] of [
       t.regex((await hr.getJson(address)).text, expected, address)
   })
 
-test('sending a signed nomination requires confirmation once the personnel file shows that its class was granted', async (t) => {
+test('sending a signed nomination requires confirmation if the personnel file shows that the nominee already holds the decoration', async (t) => {
   const {hr, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
   const ids = `${official.id}-order`
   await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids})

@@ -12,7 +12,9 @@ import {courseInput, developmentRootPath} from '../../support/development/develo
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
-/** Returns the completion dates of a duty year's completed items, keyed by item code. */
+/**
+ * Returns the completion dates of the completed items in one year's checklist of an annual duty, keyed by item code.
+ */
 const doneIn = async ({db}: Deps, dutyId: string) =>
   Object.fromEntries(
     (await listDutyItems(db, dutyId)).flatMap(({code, state, doneOn}) => (state === 'done' ? [[code, doneOn]] : [])),
@@ -37,7 +39,7 @@ test('the ethics report item is completed on the report’s sending date and is 
   t.regex((await hr.get((await duty.item('6')).address)).text, /ตามที่บันทึกในระบบ: ส่งรายงานประจำปีด้านจริยธรรมแล้ว/)
 })
 
-test('an item completed by a record cannot be waived or reopened manually', async (t) => {
+test('a checklist item that was completed automatically by sending a report cannot be waived or reopened by hand', async (t) => {
   const {hr, at, duty, done} = await ethicsYear(t)
   await hr.postJson(`${at}/sending`, {sentOn: '30/10/2569', letter: 'มห 0017.5/1'})
   const {address: path} = await duty.item('6')
@@ -53,7 +55,7 @@ test('an item completed by a record cannot be waived or reopened manually', asyn
   t.notRegex((await hr.get(path)).text, /นำกลับมาดำเนินการ|item\.reopened/)
 })
 
-test('an item reopens when its record is withdrawn, except in a closed year', async (t) => {
+test('a checklist item reopens when the record that completed it is withdrawn, unless the year is closed', async (t) => {
   const {deps, hr, at, duty, done} = await ethicsYear(t)
   const today = bangkokDay(deps.clock.now())
   const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล', namedBy: 'คำสั่งที่ 1/2569'}
@@ -108,7 +110,7 @@ test('the No Gift Policy item is completed when the governor declares the policy
   t.deepEqual(await doneIn(deps, earlier), {})
 })
 
-test('sending Por Kor 1 completes its item without ticking requirements that no one checked', async (t) => {
+test('sending the internal control certificate completes its checklist item, but does not tick requirements that nobody checked', async (t) => {
   const {deps, secretary, call, send, decide, open} = await governorsOffice(t)
   const year = await open('control', 2569)
   const {report, reviewed} = await call()
@@ -119,7 +121,7 @@ test('sending Por Kor 1 completes its item without ticking requirements that no 
   t.like((await listDutyItems(deps.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
 })
 
-test('opening a duty year late completes its items from existing records', async (t) => {
+test('a yearly checklist that is created late marks items as complete if the matching records already exist', async (t) => {
   const {deps, secretary, send, decide, open} = await governorsOffice(t)
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, {

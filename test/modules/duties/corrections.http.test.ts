@@ -42,7 +42,7 @@ test('a year that was opened by mistake is removed', async (t) => {
   t.is((await hr.get('/duties')).status, 200)
 })
 
-test('naming the ethics officer counts from the order’s date, and a wrong sending record can be withdrawn and re-entered', async (t) => {
+test('the ethics officer’s appointment takes effect on the date of its order, and a wrong record of sending the report can be withdrawn and re-entered', async (t) => {
   const {deps, hr, year} = await dutyOffice(t)
   const {id, address} = await year('ethics', 2569)
   const at = `/duties/ethics/years/${id}`
@@ -79,7 +79,7 @@ test('only HR can withdraw ethics advice, and only the asker can then withdraw t
   )
 })
 
-test('an item’s completion and a link’s publication take their actual dates, and mistaken scores can be removed', async (t) => {
+test('completing a checklist item and publishing a web link can be recorded with their actual dates, and mistaken scores can be removed', async (t) => {
   const {deps, hr, list, year} = await dutyOffice(t)
   for (const kind of ['ethics', 'openness'] as const) list(kind, 2570, [{code: 'A', title: 'ประกาศ', due: '09-30'}])
   const ethics = await year('ethics')

@@ -124,7 +124,7 @@ test('a duty year is not destroyed while it is under a legal hold, reopened, or 
   t.deepEqual(await list.destroy(), ['changed'])
 })
 
-test('destroying an openness year removes its public pages and leaves the ethics compliance facts unchanged', async (t) => {
+test('destroying a year’s public disclosure checklist removes its public pages, and does not change the data that the ethics rules check', async (t) => {
   const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
   const params = {title: word, demands: [word], due: '04-30'}
   list('openness', 2570, [
@@ -178,7 +178,7 @@ test('destroying a self-assessment also deletes its approval request and the imp
   t.is(await generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2569}), null)
 })
 
-test('a year that is copied from a destroyed one begins empty', async (t) => {
+test('a yearly checklist starts empty if it is copied from a year whose records have been destroyed', async (t) => {
   const {deps, filled, year, close, on, destroyed} = await ethicsOffice(t)
   await close((await filled(2568, other)).id)
   on(runOut)

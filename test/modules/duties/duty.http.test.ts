@@ -44,7 +44,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, live, answer, finish, move}
 }
 
-quick(onceOf(test))('a due date falls in its fiscal year, or in the next one if it has a plus prefix', (t) => {
+quick(onceOf(test))('a checklist due date written as MM-DD falls in the checklist’s fiscal year, and one written as +MM-DD falls in the next', (t) => {
   const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
     const due = addDays('2001-01-01', days).slice(5)
     t.deepEqual(
@@ -192,7 +192,7 @@ test('when two users write one answer, the second gets a conflict that shows bot
   t.regex(refused.text, /ของคนแรก[\s\S]*ของคนที่สอง/)
 })
 
-test('a generated page follows the current records until its year is closed', async (t) => {
+test('an evidence page that Mukda generates shows current data until the checklist’s year is closed', async (t) => {
   const {hr, duty, live, finish, move} = await office(t)
   await finish('ก')
   const {address: path} = await duty.item('ก')

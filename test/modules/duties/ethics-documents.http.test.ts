@@ -35,7 +35,7 @@ async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
 
 const activity = {kind: 'training', title: 'อบรมที่จัดจริง', heldOn: '9/8/2569', staff: '40', citizens: '0'}
 
-test('a plan takes future activities, and is frozen from its proposal until it is returned or amended', async (t) => {
+test('an ethics plan accepts future activities, and is locked from its submission until it is returned or amended', async (t) => {
   const {hr, at, send, plan, planned, plannedId, decide, printed} = await ethicsOffice(t, 2570)
   const refusals = async () => [
     (await hr.post(`${at}/planned`, planned)).status,
@@ -102,7 +102,7 @@ for (const kind of ['plan', 'report']) {
     await send(`${kind}/amendment`, {reason: 'แก้ถ้อยคำ'})
   })
 
-  test(`a ${kind} from paper is corrected and withdrawn without touching the other document`, async (t) => {
+  test(`an ethics ${kind} signed on paper can be corrected and withdrawn without affecting the year’s other ethics document`, async (t) => {
     const {deps, hr, governor, duty, at, printed} = await ethicsOffice(t)
     const other = kind === 'plan' ? 'report' : 'plan'
     const paper = {doneOn: '20/10/2569', signer: governor.caller.actor.name}

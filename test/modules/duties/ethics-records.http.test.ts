@@ -17,7 +17,7 @@ async function office(t: ExecutionContext) {
   return {...all, at, live}
 }
 
-test('a year before the records start date shows its standards, its officer and any entered data, but no counts', async (t) => {
+test('for a year before record keeping began, the ethics page shows the standards, the responsible officer and any entered data, but no totals', async (t) => {
   const {hr, at, live} = await office(t)
   const code = await live('ethics-code')
   t.regex(code, new RegExp(`\\(7\\).*${responsible}\nกิจกรรมและการฝึกอบรม\n[^\n]*1 ม\\.ค\\. 2570 จึงไม่ทราบจำนวน`, 's'))
@@ -31,7 +31,7 @@ test('a year before the records start date shows its standards, its officer and 
   t.notRegex(report, /0 เรื่อง|\| ไม่มี/)
 })
 
-test('the annual report says “none” rather than “not recorded” only once the records start date covers the year', async (t) => {
+test('the annual ethics report says “none” instead of “not recorded” only if records were kept for the whole year', async (t) => {
   const {deps, hr, at} = await office(t)
   async function sent(sentOn: string) {
     await hr.postJson(`${at}/sending`, {sentOn, letter: 'มห 0017.5/1'})
@@ -55,7 +55,7 @@ test('a recorded ethics breach is counted, with a note that the records do not c
   t.regex(await live('ethics-report'), /จึงไม่ทราบจำนวน.*ตักเตือน \| 1/s)
 })
 
-test('a year with no activity after the first entry reports zero rather than unknown counts', async (t) => {
+test('a year without ethics activities reports zero rather than unknown if record keeping had already begun', async (t) => {
   const {deps, hr, year, live} = await office(t)
   await deps.db.updateTable('ethicsYear').set({recordedAt: '2025-10-06T03:00:00.000Z'}).execute()
   await hr.postJson(`/duties/ethics/years/${(await year('ethics', 2570, true)).id}/responsible`, {responsible})

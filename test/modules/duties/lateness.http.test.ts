@@ -19,7 +19,7 @@ async function overdueItem(t: ExecutionContext) {
   }
 }
 
-test('a link’s corrected publication date counts, and publishing a later version does not make the item late', async (t) => {
+test('the disclosure deadline is checked against a web link’s corrected publication date, and publishing a later version does not make it late', async (t) => {
   const {hr, address, result} = await overdueItem(t)
   await postDisclosureLink(hr, address)
   const late = await result()
@@ -30,7 +30,7 @@ test('a link’s corrected publication date counts, and publishing a later versi
   t.like(await result(), {state: 'met'})
 })
 
-test('an item is excused only if it was waived by the publication deadline', async (t) => {
+test('an unpublished disclosure item avoids a breach only if it was waived by the publication deadline', async (t) => {
   const {hr, address, result} = await overdueItem(t)
   const waiver = createLinkedForm(t, hr, `${address}/waiver`)
   await waiver.send({reason})
@@ -39,7 +39,7 @@ test('an item is excused only if it was waived by the publication deadline', asy
   t.like(await result(), {outcome: 'not-applicable'})
 })
 
-test('the first submission of an amended self-assessment counts, and its date can be corrected', async (t) => {
+test('an amended self-assessment is checked against the deadline by its first submission date, which can be corrected', async (t) => {
   const {deps, step, decide} = await pmqaOffice(t)
   const results = () => checkAndListRuleResults({deps}, 'public-sector-development/pmqa-submitted')
   async function submit(submittedOn: string) {

@@ -127,7 +127,7 @@ test('a checklist shows a warning until it is confirmed, and again when it is co
   t.deepEqual(await codes((await year('openness', 2572)).id), ['O7'])
 })
 
-test('changing a year’s calendar moves the due dates of the items that followed it', async (t) => {
+test('changing a checklist’s calendar moves the due dates that were taken from the calendar', async (t) => {
   const {hr, duty, add} = await office(t)
   const path = `${duty.address}/calendar`
   await add({code: 'O2', dueOn: '1/3/2570'})
@@ -144,7 +144,7 @@ test('changing a year’s calendar moves the due dates of the items that followe
   t.notRegex((await hr.get(duty.address)).text, /ยังไม่ได้เทียบกับปฏิทิน/)
 })
 
-test('PMQA is scored with the office’s own check points, which are locked once the review starts', async (t) => {
+test('the management quality self-assessment (PMQA) is scored by the office’s own criteria, which are locked once the review starts', async (t) => {
   const {hr, year, answer, step} = await pmqaOffice(t)
   const {address} = await answer('1.1', [0, 1])
   await hr.postJson(`${address}/pmqa/gap`, {
@@ -221,7 +221,7 @@ const numberedTable = (titles: readonly string[], firstNumber: number) =>
   ['ข้อ,ข้อมูล', ...titles.map((title, index) => `O${firstNumber + index},${title}`)].join('\n')
 
 for (const firstNumber of [11, 12, 13])
-  test(`reworded items that are numbered from O${firstNumber} keep their generated pages`, async (t) => {
+  test(`imported checklist items that are reworded and renumbered from O${firstNumber} stay linked to the public pages that Mukda generates for them`, async (t) => {
     const {deps, hr, duty} = await office(t)
     const before = await listDutyItems(deps.db, duty.id)
     const {said, use} = await preview(
@@ -240,7 +240,7 @@ for (const firstNumber of [11, 12, 13])
     }
   })
 
-test('an item about another subject gets no generated page from its code or from shared words', async (t) => {
+test('an imported checklist item is not linked to an unrelated generated page merely because its code or some words match', async (t) => {
   const {hr, duty} = await office(t)
   const titles = [
     'แผนการใช้จ่ายงบประมาณประจำปี',
@@ -259,7 +259,7 @@ test('an item about another subject gets no generated page from its code or from
   )
 })
 
-test('the user can override the proposed generated pages in the preview, and the existing item moves with its page', async (t) => {
+test('the import preview lets the user choose each row’s generated page, and matches the row to the existing item that uses that page', async (t) => {
   const {hr, duty} = await office(t)
   const {id} = await duty.item('O18')
   const {path, use} = await preview(hr, duty.address, numberedTable(['โครงสร้างพื้นฐาน', 'จำนวนคำกล่าวหา'], 30))

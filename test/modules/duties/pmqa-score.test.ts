@@ -18,7 +18,7 @@ const of = (...done: number[]) =>
   )
 const worked = [of(4, 2, 1), of(3, 3, 2), of(4, 3, 1), of(4, 0, 0)]
 
-test('a level’s check points count only if all lower levels are complete', (t) => {
+test('criteria met at one level add to the score only if all criteria of the lower levels are met', (t) => {
   t.deepEqual(worked.map(roundToHundredths), [36_667, 22_500, 45_000, 30_000])
 })
 
@@ -46,7 +46,7 @@ test('intermediate scores are not rounded', (t) => {
   t.is(calculatePmqaTotals([of(4, 2), of(4)].map((score) => ({category: 1, score}))).overall, 33_333)
 })
 
-test('ungated levels all count, even if a lower level is incomplete', (t) => {
+test('levels with `gated: false` add to the score even if a lower level is incomplete', (t) => {
   const open = levels.map((level) => ({...level, gated: false}))
   t.is(
     roundToHundredths(
@@ -60,7 +60,7 @@ test('ungated levels all count, even if a lower level is incomplete', (t) => {
   )
 })
 
-test('no score counts levels above an incomplete one, and an extra check point never lowers a score', (t) => {
+test('for any answers, levels above an incomplete level add nothing to the score, and meeting another criterion never lowers it', (t) => {
   const count = fc
     .integer({min: 1, max: 7})
     .chain((all) => fc.record({all: fc.constant(all), done: fc.oneof(fc.constant(all), fc.nat(all))}))

@@ -17,7 +17,7 @@ async function unconfirmedYear(t: ExecutionContext) {
   }
 }
 
-test('check points and computed scores appear only once the office has confirmed the list', async (t) => {
+test('scoring criteria and calculated scores are shown only after the office confirms that its checklist is correct', async (t) => {
   const {hr, year, answer, confirmList, panel} = await unconfirmedYear(t)
   const {address} = await answer('1.1', [])
   const itemPages = ['', '/pmqa/answer', '/pmqa/gap', '/pmqa/print'].map((page) => address + page)
@@ -36,7 +36,7 @@ test('check points and computed scores appear only once the office has confirmed
   t.regex((await panel()).basis, new RegExp(`${hr.caller.actor.name}.*15 ม.ค. 2570`))
 })
 
-test('an answer keeps its check points while they are hidden', async (t) => {
+test('saving an answer while the scoring criteria are hidden keeps the criteria that were already ticked', async (t) => {
   const {hr, year, answer, post, confirmList} = await pmqaOffice(t)
   const {address} = await answer('1.1', [0, 1])
   await post(hr, `${year.address}/source`, {source: ''})

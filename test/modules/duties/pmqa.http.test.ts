@@ -49,7 +49,7 @@ test('the profile counts the staff automatically, and a category’s owner can w
   t.is((await readPmqaPanel(head, other.address)).score, '0.00')
 })
 
-test('check points above an incomplete level or without evidence are shown but not counted', async (t) => {
+test('ticked criteria are shown but add nothing to the score if they lack evidence or a lower level is incomplete', async (t) => {
   const {hr, answer} = await pmqaOffice(t)
   const {address: path, evidenceId} = await answer('1.1', [0, 2, 3, 4])
   const marks = async () => {
@@ -192,7 +192,7 @@ test('a new year copies draft answers and open actions from the previous year, a
   t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [pmqaAnswerTexts.approach, 'bare'])
 })
 
-test('an open action’s evidence is copied to the new year, but an answer’s evidence is not', async (t) => {
+test('evidence for an unfinished improvement action is copied to the next year, but evidence for a self-assessment answer is not', async (t) => {
   const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}

@@ -44,7 +44,10 @@ export function generateCaseScenario(dice: readonly number[]): CaseScenario {
   const receivedOn = plus('2026-01-01', (dice[0] ?? 0) % 365)
   let day = receivedOn
 
-  /** Advances the date, often to a running deadline or the day after it, and records a step. */
+  /**
+   * Advances the scenario's date and records a step of the case. To test boundaries, the new date is often the last day
+   * of a pending deadline or the day after.
+   */
   function take<K extends DocketStepName>(
     kind: K,
     details: DocketStepDetails[K] | ((on: string) => DocketStepDetails[K]),
@@ -220,8 +223,9 @@ export function generateCaseScenario(dice: readonly number[]): CaseScenario {
   const running = [...written.values()].filter(({lastDay, metOn}) => metOn === null && lastDay >= day)
   const today = plus(running[(dice[1] ?? 0) % (running.length + 1)]?.lastDay ?? day, (dice[2] ?? 0) % 2)
   const [inquiry, answer, decision] = ['inquiry', 'answerObjection', 'decideObjection'].map((name) => written.get(name))
-  // The 180-day deadline does not apply during the first 120 days, and a member who has been removed need not answer
-  // the objection.
+  // Removes two expected deadlines that do not apply. The duty to report a delay at 180 days is not shown during an
+  // inquiry's first 120 days. A committee member who was removed because an objection was not decided in time no longer
+  // has to answer the objection.
   if (longFrom && inquiry?.lastDay === plus(longFrom, 120) && today <= inquiry.lastDay) written.delete('reportDelay')
   if (answer?.metOn === null && decision && today > decision.lastDay) written.delete('answerObjection')
   return {receivedOn, steps, written: [...written.values()], today}

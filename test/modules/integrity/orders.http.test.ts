@@ -240,7 +240,7 @@ test('a numbered document cannot be numbered again', async (t) => {
   t.is((await page()).steps[0].letter, '1/2570')
 })
 
-test('a mandate cannot cite a number issued to another order, and a number far ahead requires confirmation', async (t) => {
+test('a delegation or acting appointment cannot reuse another order’s number, and a number far beyond the last one issued requires confirmation', async (t) => {
   const {minor, governor, chief, province} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}

@@ -15,7 +15,7 @@ async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'gov
   return {...office, ...docket, governor, moveReceipt, tell}
 }
 
-test('an alert lets the governor read a case that has not been submitted yet, and acknowledge the alert', async (t) => {
+test('an alert about a case gives the governor access to read the case and acknowledge the alert, even before the case is submitted for decision', async (t) => {
   const {governor, auditor, path, moveReceipt} = await withCase(t, 'auditor')
   t.is((await governor.client.get(path)).status, 404)
   t.is((await moveReceipt()).status, 303)
@@ -62,7 +62,7 @@ test('notifying the complainant of a decided case’s result raises no alert', a
   t.false((await alertTexts(governor.client)).includes(earlyResult))
 })
 
-test('if no second person is available, the case manager adds the governor as a reader to verify the scan', async (t) => {
+test('if nobody else can verify the scan of a signed document, the case manager can give the governor read access to do so', async (t) => {
   const {governor, hr, record, admit, state} = await withCase(t, 'auditor')
   const sent = await record('screened', dismissComplaintInput)
   t.regex((await readPageJson(hr, sent.location ?? '')).status.text, /เพิ่มผู้อ่านตามคำสั่ง/)

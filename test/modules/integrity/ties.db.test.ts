@@ -6,7 +6,7 @@ import {writeFixture} from '../../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 
-test('a docket’s approval request is hidden from unassigned users who are excluded by account or personnel file, or who once submitted it', async (t) => {
+test('a case’s approval request is hidden from users barred by account or personnel file, and from its submitter once they are no longer assigned', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const paper = await deps.db
     .selectFrom('decision')

@@ -5,7 +5,7 @@ import {signedInClient} from '../../support/people.ts'
 
 type Row = {label: string; note: string; href: string; when?: string}
 
-test('an overdue inquiry committee is a task for the case manager, and only a figure for the governor', async (t) => {
+test('the Today page shows an overdue inquiry as a task to the case manager, and only as a count to the governor', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function cardsOf(account: string) {

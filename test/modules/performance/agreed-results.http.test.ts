@@ -15,7 +15,10 @@ import {
   resultsOffice,
 } from '../../support/performance/period-results.ts'
 
-/** Cascades the province's only indicator to two agencies, which have reported 21 and 20 cases. */
+/**
+ * Sets up a province whose only performance indicator is assigned to two agencies. The agencies have reported results
+ * of 21 and 20.
+ */
 async function cascaded(t: ExecutionContext, rollUp: string) {
   const office = await resultsOffice(t)
   const {hr, id, drafted, signedOnPaper, send, step, deps} = office
@@ -85,7 +88,7 @@ test('every page with a verified score warns of an agency’s later correction u
   await assertWarned(false)
 })
 
-test('the agreed roll-up method is enforced in the grid, the single result form and the workbook import', async (t) => {
+test('the agreed method of combining agencies’ results is enforced in the results grid, the single result form and the workbook import', async (t) => {
   const {hr, top, report, indicator, farming, send, reopen} = await cascaded(t, 'mean')
   t.regex(await downloadWordText(hr, top), /ตัวชี้วัดที่ 1: ค่าเฉลี่ยจากรายงาน/)
   const others: Record<string, string>[] = [
@@ -112,7 +115,7 @@ test('the agreed roll-up method is enforced in the grid, the single result form 
   t.regex(await fetchPageHtml(hr, report), outdatedNoticePattern, 'by a report that came late')
 })
 
-test('a roll-up method cannot be chosen if none was agreed, and a correction also marks a manually entered figure as outdated', async (t) => {
+test('agencies’ results cannot be combined automatically without an agreed method, and an agency’s correction marks the province’s typed result as outdated', async (t) => {
   const {hr, governor, report, send, reopen, correct} = await cascaded(t, '')
   t.is((await postResultsGrid(hr, report, {rollUp1: 'sum'})).status, 422)
   await postResultsGrid(hr, report, {value1: '41'})
@@ -127,7 +130,7 @@ test('a roll-up method cannot be chosen if none was agreed, and a correction als
   t.notRegex(await fetchPageHtml(governor, agreementDashboardUrl), outdatedNoticePattern)
 })
 
-test('a result rolled up before agreements included the method keeps using its original method', async (t) => {
+test('a combined result keeps its calculation method if the agreement is too old to specify one', async (t) => {
   const {hr, report, correct, deps} = await cascaded(t, 'sum')
   await postResultsGrid(hr, report, {rollUp1: 'sum'})
   await deps.db.updateTable('indicator').set({rollUp: null}).execute()

@@ -25,7 +25,7 @@ const agreements: Agreement[] = [
   {id: 'X', level: 'person'},
 ]
 
-test('coverage follows a province’s indicator down to individuals, and reports unassigned indicators', (t) => {
+test('the coverage report traces each provincial indicator to the agencies, groups and individuals responsible, and lists unassigned indicators', (t) => {
   const all = [
     indicator('p1', 'P', null, 6000),
     indicator('p2', 'P', null, 4000),
@@ -42,7 +42,7 @@ test('coverage follows a province’s indicator down to individuals, and reports
   t.is(sumUnassignedWeight(calculateCascadeCoverage('P', all, agreements)), 4000)
 })
 
-test('coverage terminates on a cycle of indicators', (t) => {
+test('calculating coverage does not loop forever if two indicators are each other’s parent', (t) => {
   const all = [indicator('p1', 'P', 'a1'), indicator('a1', 'A', 'p1')]
   t.deepEqual(calculateCascadeCoverage('P', all, agreements)[0]?.counts, {agency: 1, group: 0, person: 0})
 })

@@ -76,7 +76,7 @@ test('a head who has moved reads neither the open nor the scored forms of his fo
   t.deepEqual(await statuses(), [404, 404])
 })
 
-test('a pending review passes on when the reviewer leaves, but a paper review is attributed to the reviewer on its date', async (t) => {
+test('a pending appraisal review is reassigned when the reviewer leaves, but a review signed on paper is attributed to the reviewer at that time', async (t) => {
   const {head, official, colleague, governor, hr, form, score, leave, night, kind} = await endedRound(t)
   const {address, share} = await form(official)
   await postWithCurrentVersion(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
@@ -90,7 +90,7 @@ test('a pending review passes on when the reviewer leaves, but a paper review is
   t.like((await form(official)).form, {state: 'forwarded', reviewerId: head.id, upperOffice: 'governor'})
 })
 
-test('a handover after the departure still lists the appraisals, and cannot make anyone their own appraiser', async (t) => {
+test('an appraiser’s work can be handed over after the appraiser has left, but not so that anyone appraises themselves', async (t) => {
   const {head, official, colleague, form, score, leave, night, kind} = await endedRound(t)
   await leave(head.id, '1/4/2570')
   await night()
@@ -106,7 +106,7 @@ test('a handover after the departure still lists the appraisals, and cannot make
   t.is((await form(official)).form.reviewerOffice, 'governor')
 })
 
-test('a unit’s appraiser can be replaced from a given date or removed on leaving, and access to individual plans follows', async (t) => {
+test('a unit’s appraiser can be replaced from a given date or removed on leaving, which also changes who can read the staff’s development plans', async (t) => {
   const {head, otherHead, official, colleague, hr, id, leave, night, kind} = await endedRound(t)
   const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
   await postAcceptedForm(t, hr, '/appraisal/assessors', naming)
@@ -152,7 +152,10 @@ test('an indicator of a signed agreement can be reassigned, and its owner loses 
   t.false((await successor.get('/indicators')).text.includes(path))
 })
 
-/** Sets up a draft agreement that names a predecessor of the head who will sign it. */
+/**
+ * Sets up a draft performance agreement that still names the agency's former head, although the current head will sign
+ * it.
+ */
 async function draftOfPredecessor(t: ExecutionContext) {
   const office = await agreementOffice(t)
   const {deps, hr, unitId} = office
@@ -181,7 +184,7 @@ test('a submitted agreement is not concluded in the name of a head who left befo
   t.regex((await signRequestOnScreen(office, governor, paper, {outcome: 'sign'})).text, /พ้นจากตำแหน่งก่อนวันที่ลงนาม/)
 })
 
-test('a head who moves in after the end of a round can be named to score it', async (t) => {
+test('a unit head who arrives after an appraisal period has ended can be assigned as appraiser for that period', async (t) => {
   const {deps, hr, id, official, otherHead, form} = await endedRound(t)
   const officialId = otherHead.id
   await recordAndEnforceOrder(

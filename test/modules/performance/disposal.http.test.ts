@@ -207,7 +207,7 @@ test('a legal hold on a round’s reference code, or on anyone named in the roun
   t.is((await dpo.get(`${privacyRootPath}/retention/appraisal/list`)).status, 404)
 })
 
-test('other rounds neither copy the cleared criteria of a destroyed round nor create new forms for its period', async (t) => {
+test('after an appraisal round is destroyed, other rounds do not copy its erased criteria or create new appraisals for its period', async (t) => {
   const {deps, hr, id, on, listed, round} = await toldRound(t)
   await deps.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
   await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})

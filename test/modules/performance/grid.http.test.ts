@@ -132,7 +132,7 @@ test('period targets are validated, converted when the scale changes, and locked
   t.is((await readAgreementPage(clerk, report)).items[1].score, '75.00')
 })
 
-test('a signed change gives a running agreement its period targets, and its results are scored again', async (t) => {
+test('a signed amendment can add interim targets to an agreement in force, and existing results are then rescored', async (t) => {
   const {hr, drafted, proposed, pageVersion, deps} = await resultsOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...caseCountIndicatorInput, weight: '100'})
@@ -155,7 +155,7 @@ test('a signed change gives a running agreement its period targets, and its resu
   t.is((await readAgreementPage(hr, `${path}/reports/6`)).score, '5.00')
 })
 
-test('results that agencies submitted are offered to the province as a roll-up, which is flagged as outdated when they change', async (t) => {
+test('the province is offered the combined value of its agencies’ results, and that value is flagged as outdated when their results change', async (t) => {
   const {hr, id, drafted, measured, signedOnPaper, send, step, deps} = await resultsOffice(t)
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]

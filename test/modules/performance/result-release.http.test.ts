@@ -15,7 +15,7 @@ import {
 } from '../../support/performance/appraisals.ts'
 import {readPageModel, submitWithOverrides} from '../../support/salary/salary.ts'
 
-test('a partly released round shows how many officials were notified, and a screening committee can still be assigned', async (t) => {
+test('a round in which only some results were announced shows how many officials were notified, and can be given a screening committee', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, official, colleague, head, otherHead} = office
   const round = await openRound(t, office)

@@ -97,7 +97,7 @@ test('decimal numbers are parsed and formatted without losing precision', (t) =>
   )
 })
 
-test('targets carried over to another scale give the same share of its points', (t) => {
+test('converting targets to another scoring scale keeps each target at the same relative position on the scale', (t) => {
   t.deepEqual(convertTargetsToScale([70, 75, 80, 85, 90], '1-5', '50-75-100'), [70, 80, 90])
   t.deepEqual(convertTargetsToScale([90, 80, 60], '50-75-100', '1-5'), [90, 85, 80, 70, 60])
   t.deepEqual(convertTargetsToScale([], '50-75-100', '1-5'), [], 'an indicator without targets has none there either')

@@ -39,7 +39,7 @@ test('an indicator’s status and trend follow from its latest reported results'
   t.is(getIndicatorTrend([result('i', 3, 300_000), result('i', 6, 200_000)]), 'worse')
 })
 
-test('at-risk indicators are ranked by their weighted missing points, and indicators that are not yet due are left out', (t) => {
+test('at-risk indicators are sorted by how many weighted points they cost the total score, and indicators that are not yet due are left out', (t) => {
   const agreement = {
     id: 'P',
     fiscalYear: 2570,

@@ -13,7 +13,7 @@ import {printedText} from '../../support/services/wording.ts'
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
-test('a reworded announcement cites the circular before its deadlines, with a warning until the source is confirmed', async (t) => {
+test('an edited announcement of an appraisal round cites the circular above its deadlines, and shows a warning until that source is confirmed', async (t) => {
   const {deps, hr, governor, id} = await appraisalOffice(t)
   await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const round = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
@@ -60,7 +60,7 @@ test('only HR sees the draft of the honours announcement, which is published wit
   t.is((await hr.get(`${print}?as=scan`)).status, 200)
 })
 
-test('a clause that is added to an agreement is in the request and in the archive', async (t) => {
+test('a clause added to an agreement’s wording appears in the approval request and in the archived agreement', async (t) => {
   const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
   const agreement = await drafted()
   t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
@@ -81,7 +81,7 @@ test('a clause that is added to an agreement is in the request and in the archiv
   t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
 })
 
-test('only the announcement for civil servants names types of position', async (t) => {
+test('the appraisal announcement for civil servants mentions position types, and the one for government employees does not', async (t) => {
   const {deps, hr, id} = await appraisalOffice(t)
   await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const rounds = await deps.db.selectFrom('appraisalRound').select(['id', 'staffKind']).execute()

@@ -34,7 +34,7 @@ test('changes to a unit can be redated or withdrawn, the latest first', async (t
   t.is((await page(at)).states.length, 1)
 })
 
-test('the abolition of a position can be redated and withdrawn, after which its freezing can be withdrawn too', async (t) => {
+test('the abolition of a position can be redated or withdrawn, and an earlier hiring freeze on it can be withdrawn only afterwards', async (t) => {
   const {deps, hr, treasury} = await hrDesk(t)
   await hr.postJson(
     '/personnel/positions',
@@ -137,7 +137,7 @@ test('withdrawing a posting restores the official’s former unit, its access ri
   t.like(await file(), {positionTitle: official.positionTitle, positionSince: official.positionSince})
 })
 
-test('withdrawing a return to work ends the roles and sessions of an official who is suspended again', async (t) => {
+test('withdrawing the record that a suspended official returned to work restores the suspension and ends their roles and sessions', async (t) => {
   const desk = await hrDesk(t)
   const {deps, hr, as, official, file} = desk
   await postOfficialCorrection(hr, official.id, withStatus('พักราชการ'))
@@ -210,7 +210,7 @@ test('only the owner of a personnel file can withdraw its certification, and the
 const lostRoles = /สิ้นสุดลงตามรายการซึ่งถูกถอนหรือแก้ไขในภายหลัง/
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
-  test(`HR and the administrator are notified of roles that withdrawing an ${table} row cannot restore because the password was reset`, async (t) => {
+  test(`if withdrawing an ${table} row cannot restore an official’s roles because their password was reset, HR and the administrator are notified`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, hr, as, official, named} = desk
     const administrator = await as({roles: ['administrator']})

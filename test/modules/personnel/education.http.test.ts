@@ -53,7 +53,7 @@ test('neither the edit form nor an import copies a recorded degree into the educ
   t.is((await file())?.education, 'ปริญญาตรี')
 })
 
-test('a DPIS comparison checks education against the official’s highest degree', async (t) => {
+test('a comparison with the national personnel system (DPIS) checks its education value against the official’s highest degree', async (t) => {
   const {hr, page} = await graduate(t)
   async function differences(education: string) {
     const bytes = Buffer.from(`per_cardno,per_name,per_surname,education\n${fakeNationalId(1)},สมชาย,ใจดี,${education}`)

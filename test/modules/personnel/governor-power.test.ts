@@ -4,7 +4,7 @@ import {governorPowerForLevelRange} from '#modules/personnel/position/governor-p
 
 const civil = {kind: 'ข้าราชการ', administration: 'provincial'}
 
-test('the governor appoints provincial knowledge workers up to level ชำนาญการพิเศษ and general staff up to level อาวุโส', (t) => {
+test('the governor appoints provincial staff up to the senior professional level for knowledge workers and the senior level for general staff', (t) => {
   const ordered = positionTypes.flatMap((positionType) =>
     levelsByPositionType[positionType]
       .filter((level) => governorPower({...civil, positionType, level})?.appointment === 'orders')
@@ -35,7 +35,7 @@ test('central staff are appointed by their department, and government employees 
   t.is(governorPower(employee)?.appointment, 'agency')
 })
 
-test('the governor’s power is null when the position’s administration, type or level does not determine it', (t) => {
+test('`governorPower` returns null if the position’s data is not enough to determine the governor’s authority over it', (t) => {
   t.is(governorPower({...civil, administration: null, positionType: 'วิชาการ', level: 'ชำนาญการ'}), null)
   t.is(governorPower({...civil, positionType: 'วิชาการ', level: null}), null)
   t.is(governorPower({...civil, positionType: 'ทั่วไป', level: 'ทักษะพิเศษ'}), null)

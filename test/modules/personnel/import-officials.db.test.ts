@@ -58,7 +58,7 @@ test('the example workbook creates 390 officials, and a second import changes no
   t.deepEqual(again.changes, [])
 })
 
-test('a new official is stored with all fields, dated rows and one trail event', async (t) => {
+test('an imported new official is stored with all fields, initial history rows and one audit trail event', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   t.deepEqual(counts(await register(deps, [personnelWorkbookRow(1)])), {
@@ -119,7 +119,7 @@ test('a row with the same values in different formats counts as unchanged', asyn
   t.deepEqual(counts(await register(deps, [otherwise])), {read: 1, created: 0, changed: 0, unchanged: 1, refused: 0})
 })
 
-test('a changed row reports old and new values, adds dated rows from the effective date, and keeps the history', async (t) => {
+test('importing changed values reports the old and new values, applies them from the effective date, and keeps the earlier history', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   await register(deps, [personnelWorkbookRow(1), personnelWorkbookRow(2)])

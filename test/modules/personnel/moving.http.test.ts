@@ -120,7 +120,7 @@ test('the record printed for the new office shows the order and the official’s
   t.is((await hr.get(`${paper}&as=word`)).status, 200)
 })
 
-test('a move that was recorded as resignation and reinstatement is reclassified with its orders', async (t) => {
+test('a transfer that was wrongly recorded as a resignation and a reinstatement can be reclassified as a transfer, together with both orders', async (t) => {
   const {inForce, draft, enforce, post, hasBreak, exitForm, send, page, path, as, official} = await desk(t)
   await inForce({...out, kind: 'resign'})
   t.is(await enforce(await draft({...back, number: '1'}, post)), 422)
@@ -177,7 +177,7 @@ test('the record printed for the new office shows the same balance as the leave 
   t.regex(facts.at(-1).value, /^ลาพักผ่อน 28 ม.ค./)
 })
 
-test('a move-in order warns of an occupied position only until its holder’s move-out order is issued', async (t) => {
+test('an order to transfer someone in warns that the position is occupied, until an order transfers the current occupant out', async (t) => {
   const {deps, treasury, draft, inForce, hr} = await desk(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {status: elsewhere})
   const effectiveOn = '1/10/2570'

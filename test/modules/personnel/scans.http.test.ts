@@ -33,7 +33,7 @@ test('the scans of a secret order are encrypted, also those attached before it b
   t.notRegex(JSON.stringify(history), /\.pdf/)
 })
 
-test('a recorded order that is corrected to secret has its scans encrypted', async (t) => {
+test('correcting an existing order to mark it as secret encrypts its scans', async (t) => {
   const {deps, hr, official} = await register(t)
   const paper = {issuer: 'กระทรวงมหาดไทย', number: '12/2570', orderedOn: '5/1/2570', signedByName: 'นายปลัด กระทรวง'}
   const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
@@ -66,7 +66,7 @@ test('the scan of a secret order’s approval request that was signed on paper i
   t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
 })
 
-test('a correction request’s evidence is attached to the entry that fulfils it, but not to an entry of another type', async (t) => {
+test('evidence sent with a correction request is attached to the resulting personnel file entry, but not to an entry of another type', async (t) => {
   const {deps, hr, official} = await register(t)
   const owner = hr.as((await person(deps, {officialId: official.id})).cookie)
   const file = `/personnel/officials/${official.id}`

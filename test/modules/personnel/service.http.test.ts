@@ -65,7 +65,7 @@ test('the file and printed record show the actual departure date of an official 
   t.deepEqual(await leavingDays(), ['1 ต.ค. 2580', '1 ตุลาคม พ.ศ. 2580'])
 })
 
-test('a period of service with an unknown end date is neither certified as unbroken nor counted', async (t) => {
+test('if an earlier period of service has no known end date, the certificate does not claim continuous service and no total of years is shown', async (t) => {
   const {becomes, certificate, years} = await veteran(t, {status: left})
   t.deepEqual(await years(), [null, null])
   await becomes(atWork, '1/1/2568')
@@ -101,7 +101,7 @@ test('eligibility for a decoration excludes a break from years of service and ye
 })
 
 quick(test)(
-  'breaks are the periods out of service after the first appointment, and shift a counting start date by their length',
+  'each period out of service after the first appointment is a break, which postpones the date from which years of service are counted',
   (t) => {
     const statuses = [
       [null, left],

@@ -52,7 +52,7 @@ onBoth(test)(
   },
 )
 
-test('text without a search key is found with Thai or Arabic digits, and despite mistyped vowels', async (t) => {
+test('searching a column without a normalised search key matches Thai or Arabic digits and tolerates mistyped Thai vowels', async (t) => {
   const {deps, record, page} = await hrDesk(t)
   await record()
   await deps.db

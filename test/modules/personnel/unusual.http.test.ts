@@ -116,7 +116,7 @@ test('a request with an unusual salary that was submitted before warnings existe
   t.is((await approve(governor, paper)).status, 409)
 })
 
-test('a salary that has no ceiling is checked against the previous salary', async (t) => {
+test('if a position has no salary ceiling, an implausible salary is detected by comparison with the previous salary', async (t) => {
   const {deps, hr, treasury} = await hrDesk(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', raise)).location
@@ -127,7 +127,7 @@ test('a salary that has no ceiling is checked against the previous salary', asyn
   }
 })
 
-test('correcting a recorded order to an unusual salary needs confirmation, compared with the salary before that order', async (t) => {
+test('correcting an order’s salary needs confirmation if the new amount is far from the official’s salary before that order', async (t) => {
   const {inForce, send, page, file} = await hrDesk(t)
   const order = await inForce({}, {toSalary: '26,000'})
   const {change} = (await page(order)).lines[0].correction
@@ -137,7 +137,7 @@ test('correcting a recorded order to an unusual salary needs confirmation, compa
   t.is((await send(change, {toSalary: '26,100', reason: 'พิมพ์ผิด'})).status, 303)
 })
 
-test('an annex warns of unusual rows in its preview and beside its apply button', async (t) => {
+test('importing an order’s list of officials warns of implausible values, both in the preview rows and beside the apply button', async (t) => {
   const {deps, hr, record, treasury, page} = await hrDesk(t)
   await insertOfficialFromForm(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
@@ -183,7 +183,7 @@ test('an order warns of a title that names a different level, and of a position 
   t.like((await page(order)).lines, [{warning: null}, {warning: null}], 'they change places')
 })
 
-test('a renewal order is rejected if its contract ends later than a manually entered contract may', async (t) => {
+test('a contract renewal order is subject to the same latest end date as a contract that is entered by hand', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
   const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
@@ -207,7 +207,7 @@ test('the forms of an official ask once to confirm an unusual salary, together w
   t.is((await file())?.salary, 21_810_000)
 })
 
-test('accepting an unusual salary from DPIS needs confirmation', async (t) => {
+test('accepting an implausible salary from the national personnel system (DPIS) needs confirmation', async (t) => {
   const {hr, page, file} = await hrDesk(t)
   const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${fakeNationalId(1)},สมชาย,ใจดี,218100`)
   const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)

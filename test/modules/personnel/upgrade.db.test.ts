@@ -5,7 +5,7 @@ import {signedInClient} from '../../support/people.ts'
 import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 for (const format of earlyFormats)
-  test(`after an upgrade from database format ${format}, stored degrees set the education and position numbers are linked`, async (t) => {
+  test(`an upgrade from database format ${format} derives officials’ education from their degrees, and links officials to positions by number`, async (t) => {
     const db = await releasedDatabase(t, format)
     const {id, positionId, entryId} = await db
       .selectFrom('official')

@@ -10,7 +10,7 @@ import {signedInClient} from '../../support/people.ts'
 import {disposalListActions} from '../../support/privacy/disposals.ts'
 
 onceOf(test)(
-  'records of every type can be destroyed in turn, and statistics that lack them show a notice',
+  'records of every type can be destroyed one type after another, and affected statistics warn that destroyed records are missing',
   async (t) => {
     t.timeout(240_000)
     const deps = await seeded(t, exampleProvince)

@@ -22,7 +22,7 @@ const whole = {
   measures: 'เรียกคืนแล้ว',
 }
 
-quick(test)('72 hours end at the same time of day, three days later in Bangkok', (t) => {
+quick(test)('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
     t.is(bangkokDateTime(hoursLater(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))
@@ -99,7 +99,7 @@ test('a breach notice that is one minute late requires a reason, which is printe
   t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })
 
-test('a trail extract contains only events that its creator may read, and nothing from dockets or personnel file contents', async (t) => {
+test('an audit trail extract for a data breach contains only events that its creator may read, and no disciplinary cases or personnel file contents', async (t) => {
   const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, known))
   const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
@@ -138,7 +138,7 @@ test('a withdrawn breach notice can be recorded again as a first notice, and the
   t.is((await guardian.get(`${path}/papers/telling`)).status, 404)
 })
 
-test('wrong evidence is removed with a reason', async (t) => {
+test('evidence attached to a data breach by mistake can be removed with a reason', async (t) => {
   const {guardian, deps} = await privacyOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   await guardian.upload(`${path}/attach`, {}, [attachment])
@@ -149,7 +149,7 @@ test('wrong evidence is removed with a reason', async (t) => {
   t.deepEqual(await fileIds(deps), [])
 })
 
-test('every supplement refers to the number and date of the first notice', async (t) => {
+test('every supplementary data breach notice cites the number and date of the first notice', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...known, risk: 'high'}))
   const printed = async (query = '') => extractMainHtml(await guardian.get(`${path}/papers/notice${query}`))

@@ -37,7 +37,7 @@ test('a written data request can have its receipt date corrected, then its answe
   t.is(await submitWithReason(guardian, `${path}/withdrawal`), 403)
 })
 
-test('withdrawing the approval of a data request blocks the copy, and only the applicant can withdraw their own request', async (t) => {
+test('withdrawing the approval of a personal data request blocks access to the data copy, and only the applicant can withdraw a request that they submitted', async (t) => {
   const {guardian, officer, grant} = await privacyOffice(t)
   const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await grant(path)
@@ -48,7 +48,7 @@ test('withdrawing the approval of a data request blocks the copy, and only the a
   t.is(await submitWithReason(officer, `${path}/withdrawal`), 303)
 })
 
-test('a wrong attachment can be removed when the answer is withdrawn, but not by the applicant', async (t) => {
+test('a file wrongly attached to the answer to a data request can be removed when the answer is withdrawn, but not by the applicant', async (t) => {
   const {guardian, officer, deps} = await privacyOffice(t)
   const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [

@@ -41,8 +41,8 @@ async function office(t: ExecutionContext) {
   }
 
   /**
-   * Asserts that `ids` are offered for disposal, that a legal hold on the first record excludes it, and that a hold on
-   * their official excludes all.
+   * Asserts that the records `ids` are offered for disposal. Also asserts that a legal hold on the first record removes
+   * only that record from the offer, and that a legal hold on the official concerned removes all the records.
    */
   async function offers(kind: string, ids: string[]) {
     t.deepEqual(await lists.offered(kind), ids)
@@ -139,7 +139,7 @@ async function interestOffice(t: ExecutionContext) {
   return {...made, page, declared}
 }
 
-test('destroying an ended interest also erases it from the history shared with the official’s other interests', async (t) => {
+test('destroying an ended conflict-of-interest declaration also erases it from the change history of the official’s declarations', async (t) => {
   const {head, who, page, declared, on, offered, offers, goes} = await interestOffice(t)
   await declared('ร้านโขง', other, false)
   const ids = [await declared('ร้านโขง', word), await declared(word, word), await declared(word, word)]
@@ -152,7 +152,7 @@ test('destroying an ended interest also erases it from the history shared with t
   t.regex((await who.get(page)).text, /ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
 })
 
-test('an interest under legal hold keeps its end reason when a similar interest is destroyed', async (t) => {
+test('a declared interest under legal hold keeps the reason why it ended when a similar declaration is destroyed', async (t) => {
   const {deps, head, declared, on, hold, destroyed} = await interestOffice(t)
   const held = await declared('ร้านโขง', other)
   await declared('ร้านโขง', word)
@@ -163,7 +163,7 @@ test('an interest under legal hold keeps its end reason when a similar interest 
   t.deepEqual(await findRowsContaining(deps, other), before)
 })
 
-test('an interest affirmed on taking an NACC-designated position is not offered for disposal', async (t) => {
+test('a declared interest is not offered for disposal if the official affirmed it on taking a position designated by the anti-corruption commission', async (t) => {
   const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
   await bySystem(async (tx) => {
     const id = await recordOrder(tx, deps, province, orderHeadingInput({kind: 'promote'}))
@@ -246,7 +246,7 @@ onceOf(test)(
   },
 )
 
-test('a withdrawn interest can be held and destroyed like any other, including its values before corrections', async (t) => {
+test('a withdrawn conflict-of-interest declaration can be put under legal hold, and destroying it also erases its values from before corrections', async (t) => {
   const {head, page, declared, on, offers, goes} = await interestOffice(t)
   await declared('ร้านโขง', other, false)
   const ids = [await declared(word, word, false), await declared(`${word} 2`, word)]
@@ -263,7 +263,7 @@ test('a withdrawn interest can be held and destroyed like any other, including i
   await goes('interest')
 })
 
-test('a withdrawn ethics question can be held and destroyed like any other, and no report counts it', async (t) => {
+test('a withdrawn ethics question can be put under legal hold and destroyed, and is excluded from report totals', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offers, goes, live} = await office(t)
   const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})

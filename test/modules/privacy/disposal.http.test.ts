@@ -153,7 +153,7 @@ test('records under legal hold cannot be listed for disposal, and a hold or reop
   t.deepEqual(await offered(head), ids.slice(0, 2))
 })
 
-test('a legal hold matches a person whatever title was entered, and a title does not count as a first name', async (t) => {
+test('a legal hold on a person matches the name with any honorific, and the honorific is not mistaken for a first name', async (t) => {
   const {head, dpo, ids, offered, hold} = await office(t, 2)
   for (const title of [
     'นางสาว ',
@@ -260,7 +260,7 @@ test('after a failure during disposal, each record is either intact or destroyed
   t.deepEqual([await list.fates(), (await list.page()).state], [['destroyed', 'destroyed'], 'destroyed'])
 })
 
-test('a data subject request can be held by its reference code, and is destroyed with its letter and attachment', async (t) => {
+test('a data subject request can be put under legal hold by its reference code, and is destroyed with its letter and attachment', async (t) => {
   const {deps, dpo, on, offered, listed, hold} = await office(t)
   const word = 'ควายเผือก'
   const params = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
@@ -332,14 +332,14 @@ onceOf(test)(
   },
 )
 
-test('the hold action rejects a hold on a record whose type the caller may not read', async (t) => {
+test('a caller cannot place a legal hold on a record of a type that the caller may not read', async (t) => {
   const {deps} = await office(t, 1)
   const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await findRootUnitId(deps.db)})
   const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
   t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
 })
 
-test('a disposal approval wrongly recorded from paper can be withdrawn until destruction is ordered', async (t) => {
+test('a paper approval of a disposal list that was entered by mistake can be withdrawn until destruction is ordered', async (t) => {
   const {deps, head, chief, province, listed} = await office(t, 1)
   const governor = await person(deps, {roles: ['governor'], unitId: province})
   const list = await listed(head)

@@ -3,7 +3,7 @@ import {createLinkedForm} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {dataBreach} from '../../support/privacy/duties.ts'
 
-test('a later supplement does not make a complete breach notice late, and a breach without a completion date asks for it', async (t) => {
+test('a complete, timely data breach notice stays on time after a later supplement, and the 72-hour check asks for a missing completion date', async (t) => {
   const breach = await dataBreach(t, 'supplement')
   const {deps, owner, take} = breach
   const result = async () =>

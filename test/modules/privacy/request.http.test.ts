@@ -107,7 +107,7 @@ test('a decoration nomination appears without HR’s reasons in the data copy, w
   }
 })
 
-quick(test)('an official’s data copy is identical whether or not a docket about them exists', async (t) => {
+quick(test)('an official’s personal data copy is identical whether or not a disciplinary case about them exists', async (t) => {
   const {accused: he, docket, grant, deps} = await privacyOffice(t)
   const path = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
   await grant(path)

@@ -76,7 +76,7 @@ test('traffic log entries are deleted after 90 full days, unless they are under 
   t.deepEqual([await night(), await outcome()], [['kept'], 'met'])
 })
 
-test('a traffic log younger than 90 days meets the rule until entries go missing, and the nightly job does not clear that breach', async (t) => {
+test('a traffic log begun less than 90 days ago meets the retention rule until entries go missing, and the nightly job does not clear the violation', async (t) => {
   const {deps, lineAt, ago, night, outcome} = await office(t)
   await lineAt(ago(30), 'first')
   await lineAt(ago(10), 'second')

@@ -6,7 +6,7 @@ import {dataBreachesUrl, dataRequestsUrl, locationHeader, privacyOffice} from '.
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-test('the answer to a request and the letters about a breach are reworded before they are numbered', async (t) => {
+test('the text of a data request’s answer and of data breach letters can be edited before the letters get their numbers', async (t) => {
   const {guardian, head, accused: official, grant} = await privacyOffice(t)
   const {addSentence, rewordAndNumber} = letterRewordingSteps(t, guardian, head)
   const request = locationHeader(await official.postJson(`${dataRequestsUrl}/own`, {}))
@@ -28,7 +28,7 @@ test('the answer to a request and the letters about a breach are reworded before
   await rewordAndNumber(`${breach}/papers/telling`)
 })
 
-test('a disposal list that is kept as a draft is reworded and then proposed once', async (t) => {
+test('a disposal proposal saved as a draft can have its text edited, and is then submitted for approval only once', async (t) => {
   const {deps, matter, on, head, governor} = await linkOffice(t)
   const {id, put} = await matter()
   await put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})

@@ -85,7 +85,7 @@ test('only the assessor can amend an external assessment, and the amendment can 
   t.regex((await chief.client.get(`${page}/letter?edition=1`)).text, /ข้อความแรก/)
 })
 
-test('an amendment can be discarded only while the assessment still matches what the governor noted', async (t) => {
+test('a draft amendment can be discarded only while the assessment matches the report that the governor acknowledged', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
   const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})

@@ -47,7 +47,8 @@ onceOf(test)(
       await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})),
     )
     const found: string[] = []
-    // Valid for the two forms that check their fields before the permission: a new paper, and moving a procedure.
+    // Two forms validate their fields before they check the permission: adding a working paper and moving an audit
+    // procedure. This input is valid for both, so that the request reaches the permission check.
     const input = {...workingPaperInput, reference: 'B-1', to: 'up', version: '1'}
     let openToChief = 0
     const ask = async (method: string, target: string) => {

@@ -29,7 +29,7 @@ test('an assessor is registered with a declaration of independence, and only the
   }
 })
 
-test('an assessor is not independent if they work in the province, have a namesake or relative there, or belong to a unit that it assessed', async (t) => {
+test('an assessor is not independent if they work in the province, have a namesake or relative there, or belong to a unit that the province’s auditors assessed', async (t) => {
   const {deps, chief, agencyId, register, unit, choose} = await assessedUnit(t)
   const official = await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const id = await register()
@@ -87,7 +87,7 @@ test('an appointed assessor must be independent and qualified, with their own ex
   t.like(member, {badge: {tone: 'good'}, reason: 'มีประสบการณ์ประเมินสามจังหวัด'})
 })
 
-test('an impairment found during the assessment is shown to the chief auditor, who can end the assessor’s access immediately', async (t) => {
+test('when an assessor turns out not to be independent during the assessment, the chief auditor is warned and can end the assessor’s access immediately', async (t) => {
   const {deps, chief, outsider, assessment, agencyId} = await unitWithAppointedAssessor(t)
   t.is((await outsider.client.get(assessment)).status, 200)
   await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})

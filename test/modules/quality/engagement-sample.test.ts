@@ -51,7 +51,7 @@ test('a fixed seed draws a known list of engagements, which must never change', 
   )
 })
 
-test('replacements come from the same stratum until it is exhausted', (t) => {
+test('a sampled engagement is replaced by another from the same stratum until that stratum has none left', (t) => {
   fc.assert(
     fc.property(populations, fc.string(), (population, seed) => {
       const [first] = drawEngagements(population, 1, seed)

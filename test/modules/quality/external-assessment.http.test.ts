@@ -112,7 +112,7 @@ test('an assessor sees their own assessment and the self-assessments, but no aud
     '/audit/quality/assessments/new',
     '/audit/quality/improvements',
     '/audit/findings',
-    // Closed because no engagement has been sampled yet.
+    // The assessor cannot open the engagement list, because no engagement has been sampled yet.
     '/audit/engagements',
   ])
     t.true([403, 404].includes((await assessor.client.get(path)).status), path)
@@ -197,7 +197,7 @@ test('a past assessment is entered from paper with the date it was reported to t
   t.is(refused.status, 422, 'the governor sees it here')
 })
 
-test('validating a self-assessment starts from the audit unit’s reasons, with empty scores', async (t) => {
+test('an external validation of a self-assessment is prefilled with the audit unit’s reasons for its scores, but not with the scores', async (t) => {
   const {chief} = await auditOffice(t)
   const validated = externalAssessmentInput({kind: 'comptroller-general', form: 'validated-self-assessment'})
   const assessment = await postAccepted(t, chief, externalAssessmentsUrl, validated)
@@ -291,14 +291,14 @@ test('for a unit never assessed, the five-year deadline counts from its establis
   t.is(await tile(), 'first')
 })
 
-test('the unit adds a step of its own to an assessment', async (t) => {
+test('the audit unit can add a custom preparation step to an external assessment', async (t) => {
   const {chief} = await auditOffice(t)
   const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   await postAccepted(t, chief, `${assessment}/steps`, {name: 'จองห้องประชุม', dueOn: '31/3/2570', version: '0'})
   t.regex((await chief.client.get(assessment)).text, /จองห้องประชุม/)
 })
 
-test('open steps pass to a successor, and those that are done stay with their owner', async (t) => {
+test('unfinished preparation steps are reassigned to their owner’s successor, and finished steps keep their owner', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t)
   const assessment = await postAccepted(
     t,

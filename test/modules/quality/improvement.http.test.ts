@@ -68,7 +68,7 @@ test('an improvement action gets an owner and due date, is followed up, and is c
   t.is((await readPageJson(chief, '/audit/quality/improvements?show=closed')).total, 1)
 })
 
-test('a later finding under the same practice leaves the earlier recommendation, its state and its evidence alone', async (t) => {
+test('a later assessment’s finding on the same audit practice does not change the earlier recommendation, its status or its evidence', async (t) => {
   const {chief, auditor, assess, action} = await improving(t)
   await submitWithTextFile(auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '1'}, 'กฎบัตร.txt')
   const before = await readPageJson(chief, action)
@@ -100,7 +100,7 @@ test('a backdated progress entry does not undo a completion with a later date', 
   await resubmitForm(t, chief, `${action}/verification`, {...followed, outcome: 'closed'})
 })
 
-test('concluding again preserves the unit’s own remedy and the listed recommendations', async (t) => {
+test('concluding a reopened assessment keeps its recommendations and the remedy that the audit unit wrote', async (t) => {
   const {chief, auditor, first, action} = await improving(t)
   await resubmitForm(t, chief, `${action}/plan`, {
     remedy: 'วิธีของหน่วย',

@@ -29,7 +29,7 @@ quick(test)(
 )
 
 quick(test)(
-  'when a new edition reuses a standard’s code, readiness follows the crosswalk rather than the code',
+  'when a new edition reuses a standard’s code, readiness is calculated from the mapping between editions and not from the matching code',
   (t) => {
     const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
     const old = fileOf(collectedEdition)

@@ -46,7 +46,7 @@ test('compliance results link to an assessment’s next step, and to the assesso
   )
 })
 
-test('missing facts of a past assessment link to its report form, or to the amendment form once the governor has noted the report', async (t) => {
+test('a compliance result that lacks data about a past assessment links to the report form, or to the amendment form once the governor has acknowledged the report', async (t) => {
   const office = await auditOffice(t)
   const context = createContext(office)
   const page = await enterPastAssessment(t, office.chief, '2026-06-30')

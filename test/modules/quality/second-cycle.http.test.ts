@@ -47,7 +47,7 @@ test('the letter for an amended report cites the earlier letter, but correcting 
   }
 })
 
-test('a report prints recommendation sources and the maximum score, and a request in the older layout is not flagged as changed', async (t) => {
+test('a quality report prints recommendation sources and the maximum score, and an approval request made before they were printed is not flagged as changed', async (t) => {
   const {chief, governor, assessor, assessment: page, deps} = await startedPeerAssessment(t)
   const previous = await postAccepted(t, chief, newReport, report)
   await planRemedy(t, chief, previous)
@@ -91,7 +91,7 @@ test('a report prints recommendation sources and the maximum score, and a reques
   await resubmitForm(t, chief, `${page}/revision/removal`)
 })
 
-test('signers are warned while the printed plan lacks an owner or a date', async (t) => {
+test('signers of a quality report are warned while an action in its improvement plan lacks an owner or a due date', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const warning = /ยังไม่ระบุผู้รับผิดชอบหรือกำหนดเสร็จ 1 ข้อ/
   const page = await postAccepted(t, chief, newReport, report)
@@ -119,7 +119,7 @@ test('the comparison shows a change as the difference of the rounded figures, sk
   ])
 })
 
-test('a selected assessor counts for a received report only if the report names the assessor', async (t) => {
+test('an appointed assessor is treated as an author of a received external report only if the report names that assessor', async (t) => {
   const {chief, assessment: page, deps} = await unitWithAppointedAssessor(t)
   const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idFromPath(page)]}))[0]?.facts
   const readRole = async () => (await readPageJson(chief, `${page}/assessors`)).members[0].role
@@ -209,7 +209,7 @@ test('the assessor of a later assessment can open the earlier received report, b
     t.deepEqual([(await owner.client.get(path)).status, (await later.client.get(path)).status], [200, 404], path)
 })
 
-test('the print of a report that was noted on paper says that it is not the signed report', async (t) => {
+test('when the governor acknowledged a quality report on paper, the system’s printout says that it is not the signed report', async (t) => {
   const {chief} = await auditOffice(t)
   const page = await postAccepted(t, chief, newReport, report)
   t.notRegex(await readHtml(chief, `${page}/print`), /ไม่ใช่ฉบับที่ลงนาม/)
@@ -217,7 +217,7 @@ test('the print of a report that was noted on paper says that it is not the sign
   t.regex(await readHtml(chief, `${page}/print`), /10 กรกฎาคม.*2569.*ไม่ใช่ฉบับที่ลงนาม/)
 })
 
-test('an external recommendation counts as external while it is followed up under a self-assessment', async (t) => {
+test('a recommendation from an external assessment keeps its external source when a later self-assessment follows it up', async (t) => {
   const {chief} = await auditOffice(t)
   const [external] = (await readPageJson(chief, await postAccepted(t, chief, newReport, report))).actions
   const self = await postAccepted(t, chief, assessments, {year: '2570'})
@@ -235,7 +235,7 @@ test('an external recommendation counts as external while it is followed up unde
   t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 0 ข้อ/)
 })
 
-test('a report labels a single date as the completion date, and a request with the older label is not flagged as changed', async (t) => {
+test('a quality report with only one date labels it as the completion date, and an approval request with the older label is not flagged as changed', async (t) => {
   const {chief, deps} = await auditOffice(t)
   const page = await postAccepted(t, chief, newReport, report)
   const path = await propose(t, chief, page)

@@ -162,7 +162,7 @@ test('an assessment in progress can switch to a newer edition of the standards a
   t.is((await chief.client.post(`${own}/edition`, {version: '2'})).status, 409, 'there is no other')
 })
 
-test('last year’s reasons are offered, and count only once each is confirmed', async (t) => {
+test('last year’s reasons for scores are suggested in a new self-assessment, and each is adopted only when the user confirms it', async (t) => {
   const {chief, auditor} = await auditOffice(t)
   await submitAllPracticeScores(t, auditor, await postAccepted(t, auditor, assessments, {year: '2569'}), '4')
   const own = await postAccepted(t, auditor, assessments, {year: '2570'})

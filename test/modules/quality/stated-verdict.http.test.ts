@@ -38,7 +38,7 @@ const report = {
 const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
 
 onceOf(test)(
-  'one form records a received report, which sets the cycle and can be corrected and withdrawn',
+  'one form records a report received from external assessors, which sets the next assessment’s deadline and can be corrected or withdrawn',
   async (t) => {
     const {chief, deps} = await auditOffice(t)
     t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
@@ -165,7 +165,7 @@ test('an assessor reads the previous report, its scan and its improvements, but 
   )
 })
 
-test('an office can switch edition and define bands, but bands do not set the printed rating and no trend is shown across editions', async (t) => {
+test('an office can switch to another edition of the standards and define rating bands, but the bands do not set the printed rating and editions are not compared', async (t) => {
   const {chief} = await auditOffice(t)
   const {choose} = await readPageJson(chief, '/audit/quality/standards?edition=global-2024')
   await resubmitForm(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
@@ -216,7 +216,7 @@ test('a new letter omits the overall rating that an older release calculated aut
   t.regex(await readHtml(chief, `${page}/print`), /ดีมาก/)
 })
 
-test('a proposal cannot predate the conclusion, and a refused date names the step that limits it', async (t) => {
+test('a quality report cannot be submitted with a date before the assessment’s conclusion, and a date error names the conflicting event', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const page = await postAccepted(t, chief, newReport, report)
   await resubmitForm(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '29/6/2569'}, 422)
@@ -230,7 +230,7 @@ test('a proposal cannot predate the conclusion, and a refused date names the ste
   t.regex(extractFormErrors(refused.text), /ไม่เกินวันที่รายงานต่อผู้ว่าราชการจังหวัด/)
 })
 
-test('this year’s report can be recorded as noted on paper and corrected, even after a recalled proposal', async (t) => {
+test('the governor’s paper acknowledgement of this year’s quality report can be entered and corrected, even after an approval request was recalled', async (t) => {
   const {chief} = await auditOffice(t)
   const page = await postAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
   const request = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor'})

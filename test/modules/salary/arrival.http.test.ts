@@ -25,8 +25,9 @@ const monthly = (rateOn: (day: string) => number) =>
   months.map(([, own]) => own.reduce((sum, day) => sum + rateOn(day), 0) / own.length)
 
 /**
- * For level ชำนาญการ and the next level: the salary at which the upper base begins, the lower base, the upper base and
- * the ceiling.
+ * Salary table figures for the level ชำนาญการ (professional) and the level above. An increase is a percentage of a base
+ * amount, and each level has a lower and an upper base. The figures are: the salary from which the upper base applies,
+ * the lower base, the upper base, and the maximum salary.
  */
 const table = [
   [29_335, 24_410, 36_470, 58_390],
@@ -67,8 +68,8 @@ async function play(t: ExecutionContext, given: Case) {
   const {deps, hr, ordered, sick, save, ordersOf} = office
   const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
   /**
-   * Returns a lookup of the official's recorded salary by date. `asPaid` skips appointments, because the paying office
-   * ignores a salary that they only quote.
+   * Returns a function that looks up the official's recorded salary on a date. With `asPaid`, salaries from appointment
+   * orders are skipped. Such an order merely quotes a salary, so the paying office does not act on it.
    */
   async function file({asPaid = false} = {}) {
     const appointments = deps.db.selectFrom('personnelOrderLine').select('id').where('action', '<>', 'salary')
@@ -134,8 +135,8 @@ async function play(t: ExecutionContext, given: Case) {
     }
   }
 
-  // Models a paying office that backdates each ordinary order to its effective date, and pays for an amendment exactly
-  // what its annex states.
+  // Simulates the office that pays salaries. For an ordinary order, the office pays the new salary back to the
+  // effective date. For an amending order, the office pays exactly the arrears printed in the order's annex.
   const paid = monthly(await file())
   // Models a second paying office, which relies only on the amounts in its payment lists.
   let byLists = sum(paid)
@@ -177,7 +178,7 @@ async function play(t: ExecutionContext, given: Case) {
 const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? 6)})
 
 for (const given of sample)
-  test.serial(`pay plus arrears is what was due: ${Object.values(given).join(' ')}`, (t) => play(t, given))
+  test.serial(`salary paid plus arrears equals the salary due, in whatever sequence orders and leave are recorded: ${Object.values(given).join(' ')}`, (t) => play(t, given))
 
 /** Generates moves into and out of the province, recorded in any sequence around the October salary round. */
 const moveCases = fc.record({
@@ -226,7 +227,8 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
   for (const arrival of [...arrivals, 'amend' as const]) await acts[arrival]()
   await runJobsOrFail(t, deps)
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
-  // The payroll of 1 September decides who gets the increase in this province: 2 % of 24,410 or of 36,470, rounded up.
+  // This province gives the increase to the official who is on its payroll on 1 September: either the leaver or the
+  // newcomer. The increase is 2 % of that official's calculation base (24,410 or 36,470 baht), rounded up.
   const due = movedOn <= '2027-09-01' ? [2_800_000, 3_007_000] : [2_849_000, 2_934_000]
   t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)
 }

@@ -29,7 +29,7 @@ const corrections: Record<string, (office: OrderedRound) => Promise<unknown>> = 
 }
 
 for (const [name, correct] of Object.entries(corrections))
-  test(`${name} recorded after the order is a breach in the next check and in the nightly check`, async (t) => {
+  test(`${name} recorded after the salary order makes the increase violate the eligibility rule, in both the next compliance check and the nightly one`, async (t) => {
     const office = await orderedRound(t)
     t.like(await eligibility(office), {outcome: 'met'})
     await correct(office)
@@ -38,7 +38,7 @@ for (const [name, correct] of Object.entries(corrections))
     t.like(await eligibility(office, {full: true}), {outcome: 'breached'})
   })
 
-test('leave corrected within the limit appears in the result, and needs no amendment', async (t) => {
+test('a leave correction that stays within the eligibility limit appears in the compliance result, and the salary order needs no amendment', async (t) => {
   const office = await orderedRound(t)
   for (const leaveDays of ['40', '12.5']) {
     await office.correctLeave({leaveDays, leaveTimes: '2'})

@@ -57,7 +57,7 @@ test('a government employee’s increase is based on their own wage, is capped a
   t.like(at(1_900_000), {raised: 10_000, specialPay: 0})
 })
 
-test('the upper base applies from the threshold salary, and a row for specific position titles applies only below its limit', (t) => {
+test('an increase uses the level’s upper calculation base from the threshold salary on, and a base for specific position titles only below its salary limit', (t) => {
   t.is(findSalaryBase(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
   const levels = shippedBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
   const of = (title: string, salary: number) =>
@@ -126,7 +126,7 @@ test('every increase matches a reference calculation to the satang, and never ex
   )
 })
 
-test('proposed percentages fit the budget less the reserve, and none below the legal limit could be 0.01 higher', (t) => {
+test('proposed increase percentages fit the budget minus the reserve, and each is as high as the budget and the legal limit allow', (t) => {
   fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
       const rates = proposeRates({lines, reservePercent, grades, law})

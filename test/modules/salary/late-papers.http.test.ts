@@ -87,7 +87,7 @@ test('a manually drafted order whose source salary changed after signing needs c
   t.true((await hr.get('/')).text.includes(request))
 })
 
-test('a grievance upheld after October amends both rounds in one request, and needs a funding source if it exceeds the budget', async (t) => {
+test('a grievance upheld after October amends the April and October salary rounds in one approval request, and needs a funding source if it exceeds the budget', async (t) => {
   const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await salaryAmendmentOffice(t)
   const april = await draft('04')
   await issue(april.order)
@@ -109,7 +109,7 @@ test('a grievance upheld after October amends both rounds in one request, and ne
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
-test('each department has its own order and list with totals, under one short memorandum', async (t) => {
+test('each department gets its own salary order and payment list with totals, and one short memorandum submits all the orders', async (t) => {
   const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await salaryAmendmentOffice(t)
   const {round, order, ofTreasury, row} = await draft('04')
   const chief = await as({roles: ['deputy-governor']})
@@ -132,7 +132,7 @@ test('each department has its own order and list with totals, under one short me
   t.regex(await text(`${(await row('เอก')).href}/print`), /20 พฤศจิกายน.*เรียน.*ภายใน 30 วัน.*ได้รับหนังสือนี้แล้ว/)
 })
 
-test('a special pay order cites the increase order, cannot be issued before it, ends with the half-year and is amended separately', async (t) => {
+test('a special pay order cites the salary increase order and cannot be issued before it, covers one half-year, and gets its own amending order', async (t) => {
   const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} =
     await salaryAmendmentOffice(t)
   const {round, order, special, row} = await draft('04')
@@ -164,7 +164,7 @@ test('issuing a round’s order before the previous round is issued needs confir
   await save(`${order}/issue`, {confirmed: 'none'})
 })
 
-test('a promotion recorded after a later-dated move sets the level of both postings, until it is cancelled', async (t) => {
+test('a promotion entered after a transfer with a later date sets the official’s level both before and after the transfer, until the promotion is cancelled', async (t) => {
   const {deps, hr, id, people, ordered} = await salaryAmendmentOffice(t)
   const {id: officialId} = people.เอก
   const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
@@ -206,7 +206,7 @@ test('a backdated salary can be inserted before later salaries, but cannot repla
   ])
 })
 
-test('a draft from an older release without frozen terms prints the amounts that it applies, and is still checked for changes', async (t) => {
+test('a draft salary order from an older release, which stored no snapshot of its figures, prints the amounts that it applies and detects changed source data', async (t) => {
   const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await salaryAmendmentOffice(t)
   const {order, ofTreasury} = await draft('04')
   await deps.db.updateTable('personnelOrder').set({terms: null}).execute()

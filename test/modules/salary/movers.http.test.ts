@@ -21,7 +21,7 @@ test('an official who moves out on the increase date still gets the increase, an
   t.regex(row.หมายเหตุ, /ย้ายหรือโอนออกตั้งแต่/)
 })
 
-test('the payroll date decides pool membership, months served elsewhere count, and leave taken elsewhere stays unknown', async (t) => {
+test('for a transferred official, the payroll date decides which budget pool applies, months served elsewhere count towards eligibility, and leave taken elsewhere is unknown', async (t) => {
   const {hr, deps, people, answered} = await salaryOffice(t)
   await move(hr, people.เอก, '1/3/2570')
   await move(hr, people.โท, '1/10/2568')
@@ -45,7 +45,7 @@ test('appraisal forms created after a move include officials who served in the p
   t.deepEqual(await forms.execute(), [{officialId: official.id}])
 })
 
-test('a move out that is recorded after the round is amended as a move, not as an exit', async (t) => {
+test('when a move out of the province is entered after the salary round, the amending order describes a move and not an end of service', async (t) => {
   const {people, ordered, draft, issue, amend, text, salaryOf} = await salaryAmendmentOffice(t)
   await issue((await draft('10')).order)
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
@@ -57,7 +57,7 @@ test('a move out that is recorded after the round is amended as a move, not as a
   t.is(await salaryOf(people.เอก.id), 2_800_000)
 })
 
-test('Today opens the form that submits the orders of a round, and then the form that follows them', async (t) => {
+test('the Today page links to the form that submits a salary round’s orders, and to the next form once the orders are issued', async (t) => {
   const {hr, draft, issue} = await salaryAmendmentOffice(t)
   const {order} = await draft('10')
   t.regex((await hr.get('/')).text, /href="\/personnel\/orders\/\w+\/proposal"/)

@@ -65,7 +65,7 @@ test('an imported total score closes an appraisal form in progress, and withdraw
   t.is((await loadOfficialAppraisal(deps, official.id)).form.score, 8000)
 })
 
-test('the announcement of the percentages names nobody who has an appraisal form', async (t) => {
+test('the announcement of salary increase percentages does not name the officials who have appraisal forms', async (t) => {
   const {deps, hr, head, official, save, begin, settle, issue} = await begunForms(t)
   await postWithCurrentVersion(
     t,
@@ -83,7 +83,7 @@ test('the announcement of the percentages names nobody who has an appraisal form
 })
 
 for (const place of ['appraisal', 'salary'] as const)
-  test(`imported scores are hidden until the screening is recorded once, in the ${place} round`, async (t) => {
+  test(`imported scores are hidden until the screening committee’s review is recorded, and recording it only in the ${place} round is enough`, async (t) => {
     const office = await salaryOffice(t)
     const {deps, hr, people, path, save} = office
     await office.confirmTable()
@@ -175,7 +175,7 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
   t.regex((await office.official.client.get(`${path}/honours/print`)).text, /วีระ ขยันยิ่ง/)
 })
 
-test('the steps after the orders can be recorded on different days', async (t) => {
+test('after salary orders are issued, the announcement, the letters and the dispatch to the paying office can be recorded on different days', async (t) => {
   const {hr, round, save} = await orderedRound(t)
   await save(`${round}/notification`, {publishedOn: '20/5/2570'})
   t.deepEqual(Object.keys((await readPageModel(hr, `${round}/notification`)).form.fields), [

@@ -219,7 +219,7 @@ test('a score corrected after the order leads to an amending order for that offi
   t.like(await row('จัตวา'), {href: better, raised: '470'})
 })
 
-test('special pay has an order of its own, and somebody who has left since still gets his increase', async (t) => {
+test('special pay is granted by a separate order, and an official who left after the increase date gets the increase', async (t) => {
   const office = await salaryOffice(t)
   const {deps, hr, people, save, settle, issue, salaryOf} = office
   const top = await office.somebody(energyOfficeName, {
@@ -283,7 +283,7 @@ test('an official who retires on 30 September gets the increase on that date by 
   t.is((await readPageModel(hr, `${round}/changes`)).count, 0, 'its own order is no change')
 })
 
-test('the screening committee reads a round only once it is named and until the orders are drafted', async (t) => {
+test('a screening committee can read a salary round only from its assignment to the round until the orders are drafted', async (t) => {
   const office = await salaryOffice(t)
   const {hr, save, settle} = office
   const {round, pool, row} = await office.answered()

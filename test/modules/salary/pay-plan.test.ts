@@ -36,12 +36,12 @@ test('a salary is in force from its start date, and the last recorded row of a d
   t.is(findRowValidOn(rows.slice(1), '2027-03-31'), undefined)
 })
 
-test('the pay plan of an increase has one step if no valid later salary exists', (t) => {
+test('the pay plan of an increase has a single salary period if no later salary exists or the later salary was cancelled', (t) => {
   t.deepEqual(planWith(), {steps: [firstStep], nextOn: null})
   t.deepEqual(planWith(row(2, '2027-05-01', 25_000, cancelledPromotion(3))).steps, [firstStep])
 })
 
-test('an amendment is compared with the increase that was ordered before', (t) => {
+test('the pay plan of an amended increase treats the originally ordered salary as already paid', (t) => {
   t.deepEqual(planWith(row(2, april, 20_400, ofRound('april'))).steps, [{...firstStep, filed: 20_400, paid: 20_400}])
 })
 
@@ -77,7 +77,7 @@ test('a promotion that was cancelled and reissued for a later date still sets th
   t.deepEqual(steps[1], {validFrom: '2027-06-01', filed: 25_000, paid: 25_000, due: 25_000, other: 'decides'})
 })
 
-test('the plan ends at the increase of the next round, and not at a salary that a round only restated', (t) => {
+test('a pay plan ends at the next salary round’s increase, and not at a later salary that an earlier round merely recalculated', (t) => {
   const {steps, nextOn} = planWith(
     row(2, '2027-05-01', 20_100, {...ofRound('earlier'), lineId: '1'}),
     row(3, '2027-10-01', 21_000, ofRound('october')),
@@ -157,7 +157,10 @@ test('arrears with a change of rate agree with a calculation from the lengths of
   )
 })
 
-/** Lists the monthly arrears before an increase of 1 April that was recorded at step 5. */
+/**
+ * Lists the monthly arrears for the months before a salary increase of 1 April. The increase is fifth in the recording
+ * sequence, so rows with a higher `step` were recorded after it.
+ */
 const owedBefore = (...rows: PayRow[]) =>
   calculateEarlierArrears([start, ...rows, row(5, april, 20_600, ofRound('april'))], 'april', april).map(
     ({month, amount}) => `${month} ${amount}`,
@@ -187,11 +190,11 @@ test('correcting or removing a mistyped salary creates no arrears', (t) => {
   t.deepEqual(owedBefore(mistyped, row(6, '2027-02-15', 22_000)), [])
 })
 
-test('a late salary from before the previous increase is left to the previous round', (t) => {
+test('a salary entered late but effective before the previous round’s increase creates no arrears in the current round', (t) => {
   t.deepEqual(owedBefore(row(6, '2026-08-01', 20_100), row(2, '2026-10-01', 20_300, ofRound('october'))), [])
 })
 
-test('an order changes pay until the next salary that was known when it was applied or cancelled', (t) => {
+test('the pay difference from applying or cancelling an order lasts until the next salary that was on file at that moment', (t) => {
   const rows = [
     start,
     row(2, april, 20_600, {...ofRound('april'), supersededAt: instant(4)}),
@@ -213,7 +216,7 @@ test('an order that replaces a cancelled increase creates arrears for the full i
   t.deepEqual([april, '2027-05-01'].map(payChangeByOrderLine(rows, '5')), [600, 500])
 })
 
-test('the changes by an increase and all its amendments add up to the last salary less the first', (t) => {
+test('the pay differences from an increase and all its amendments add up to the final salary minus the original salary', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(1200), {minLength: 1, maxLength: 8}), (increases) => {
       const orders = increases.map((increase, at) => row(at + 2, april, 20_000 + increase, ofRound('april')))
@@ -224,7 +227,7 @@ test('the changes by an increase and all its amendments add up to the last salar
   )
 })
 
-test('the next salary is the first valid one that changes what is paid', (t) => {
+test('the search for an official’s next salary skips cancelled salaries and entries that do not change the pay', (t) => {
   const rows = [
     start,
     row(2, '2027-04-08', 20_000, promotion),

@@ -10,7 +10,10 @@ async function april(t: ExecutionContext, name = 'เอก') {
   await office.issue(drafted.order)
   const listed = async () =>
     (await office.payerList(`${round}/payer.xlsx`)).find((row) => row.ชื่อและนามสกุล.includes(name))
-  /** Records the payer list as sent, and returns the official's total arrears on that list. */
+  /**
+   * Records that the payment list was sent to the office that pays salaries, and returns the official's total arrears
+   * on that list.
+   */
   async function sendList() {
     const row = await listed()
     await office.save(`${round}/payer`)
@@ -78,7 +81,7 @@ test('an order dated after the payer list was sent counts as unsent, and a super
   })
 })
 
-test('the list after an amendment has only the people who changed', async (t) => {
+test('after an amendment, the paying office’s list contains only the officials whose pay changed', async (t) => {
   const {round, amend, lateSalary, sendList, payerList} = await april(t)
   const names = async (query = '') => (await payerList(`${round}/payer.xlsx${query}`)).map((row) => row.ชื่อและนามสกุล)
   const all = await names()

@@ -3,8 +3,9 @@ import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 
 /**
- * Proposes percentages for a pool of the five example officials plus one per entry of `salaries`. The extra officials
- * have a failing score if `failed`, and otherwise no score.
+ * Sets up a salary budget pool and has the system propose its increase percentages. The pool has the five example
+ * officials, plus one extra official for each entry of `salaries`. The extra officials have a failing appraisal score
+ * if `failed` is true, and otherwise no score.
  */
 async function proposedWith(t: ExecutionContext, salaries: number[], failed: boolean) {
   const {deps, id, hr, answered, score, save} = await salaryOffice(t)
@@ -35,7 +36,7 @@ test('a salary above its ceiling adds nothing to the proposed spending, and is f
   t.is((await send()).status, 409)
 })
 
-test('the ratings’ percentages stay proportional when the highest reaches the legal limit', async (t) => {
+test('the proposed increase percentages of the appraisal ratings keep their ratios when the highest is capped at the legal limit', async (t) => {
   const {spread} = await proposedWith(t, Array(6).fill(4_000_000), true)
   t.deepEqual(
     spread.map(({percent}: {percent: string}) => percent),

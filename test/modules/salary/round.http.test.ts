@@ -42,7 +42,7 @@ test('a salary round cannot start until HR has confirmed a salary table in force
   t.is((await hr.get(round)).status, 404)
 })
 
-test('missing data is requested and blocks the orders, and agency heads are marked as handled elsewhere', async (t) => {
+test('a salary round asks for missing data before orders can be drafted, and marks agency heads as getting their increase elsewhere', async (t) => {
   const {hr, save, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const {round, row} = await begin()
@@ -176,7 +176,7 @@ test('when two officers edit one pool, the second gets a conflict, even after a 
   t.is((await readPageModel(hr, pool)).totals.used, 429_000)
 })
 
-test('a corrected score and a transfer are listed as changes, block the orders, and can be applied without losing the percentages', async (t) => {
+test('a score correction and a transfer during a salary round block its orders until HR applies them, which keeps the chosen percentages', async (t) => {
   const {deps, hr, id, people, save, score, answered} = await salaryOffice(t)
   const {round, pool, row} = await answered()
   await save(pool, ratesWithinBudget)
@@ -233,7 +233,7 @@ test('government employees get one increase a year, based on both half-year scor
   )
 })
 
-test('when an official’s duplicate files are merged during a round, one line remains and the salary counts once', async (t) => {
+test('when an official’s duplicate files are merged during a salary round, the official is listed once and the payroll total includes the salary once', async (t) => {
   const office = await salaryOffice(t)
   const {hr, people, save, answered} = office
   let twin = ''
@@ -249,7 +249,7 @@ test('when an official’s duplicate files are merged during a round, one line r
   t.like((await readPageModel(hr, pool)).totals, {payroll: 14_334_000, people: {eligible: 5, unanswered: 0}})
 })
 
-test('the source of a salary table is corrected', async (t) => {
+test('HR can correct the source citation of a salary table', async (t) => {
   const {deps, hr, confirmTable} = await salaryOffice(t)
   await confirmTable()
   const table = () => deps.db.selectFrom('salaryTable').select(['id', 'source']).executeTakeFirstOrThrow()

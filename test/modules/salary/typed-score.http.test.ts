@@ -1,4 +1,4 @@
-// A score that reaches a salary round by any way becomes the result of the appraisal round.
+// Tests that a score typed or imported in a salary round is also stored as the official's performance appraisal result.
 import test, {type ExecutionContext} from 'ava'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
@@ -38,7 +38,7 @@ async function scoredForms(t: ExecutionContext) {
   return {...office, round, row}
 }
 
-test('a score that is typed on a salary result enters the appraisal, and is corrected where it was typed', async (t) => {
+test('a score typed in a salary round is saved to the official’s appraisal, and can be corrected in the salary round', async (t) => {
   const {deps, hr, people, save, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const {round, row} = await begin()
@@ -107,7 +107,7 @@ test('the salary round warns when amounts change after a screening recorded in t
   t.regex((await hr.get(round)).text, changedAmounts)
 })
 
-test('after a screening of scores alone, amounts are compared with the first draft of the orders', async (t) => {
+test('if the screening committee reviewed only scores, the warning about changed amounts uses the first draft of the orders as its baseline', async (t) => {
   const {hr, path, save, answered} = await salaryOffice(t)
   const {round, pool} = await answered()
   await save(`${path}/screening/result`, screening)

@@ -26,7 +26,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
   await recordSignedCopy(t, hr, people.เอก.client, `${round}/letters/print`)
 })
 
-test('a round’s order records the signer’s changes, and leads HR to the amendment of each result', async (t) => {
+test('when the signer changes a salary order, the changes are recorded and HR gets links to amend each official’s increase', async (t) => {
   const {deps, hr, governor, answered, save, settle} = await salaryOffice(t)
   const {round, pool} = await answered()
   await save(pool, ratesWithinBudget)

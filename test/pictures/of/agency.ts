@@ -2,8 +2,9 @@ import type {Page} from 'playwright-core'
 import type {Pictures} from '../picture.ts'
 
 /**
- * Returns a step that follows, for each of `parts` in turn, the first link whose URL contains it. This works because an
- * agency sees only its own records. A part ending in `/0` matches a record, because ids begin with 0.
+ * Returns a `prepare` function that navigates to the page for a screenshot. For each URL fragment in `parts`, the
+ * function follows the first link that contains the fragment. The first link is enough because an agency sees only its
+ * own records. A fragment ending in `/0` matches a link to a record, because record ids begin with 0.
  */
 const follow =
   (...parts: string[]) =>

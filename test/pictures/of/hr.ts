@@ -14,8 +14,9 @@ const salaryRound = (comparison: '=' | '!=') =>
   )
 
 /**
- * Raises (`sign` 1) or restores (`sign` -1) one official's salary from before the last round, so that the result needs
- * an amendment. Returns the path of the amendments page.
+ * Raises one official's salary from before the last salary round, so that the increase calculated from that salary
+ * needs an amendment. Pass `sign` 1 to raise the salary and -1 to undo the change. Returns the path of the amendments
+ * page.
  */
 async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
   const ordered = db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('raised', '>', 0)

@@ -67,7 +67,7 @@ test('a new password link invalidates the previous one, and a closed account has
   t.is((await admin.postJson(`/accounts/${id}/links`)).status, 409)
 })
 
-test('a reset by link signs the account out everywhere', async (t) => {
+test('resetting a password through a password link ends all sessions of the account', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const malee = await createPasswordAccount(deps, 'malee')

@@ -53,7 +53,7 @@ for (const overseer of ['hr-head', 'chief-auditor'] as const)
     t.deepEqual(await alertTexts(second.client), [])
   })
 
-test('a role assigned before HR existed cannot confirm other roles until the head of HR acknowledges its alert', async (t) => {
+test('a user who got a role before there was a head of HR cannot confirm others’ roles until the head of HR acknowledges the alert about that role', async (t) => {
   const {grant} = await newOffice(t)
   const early = await grant('auditor')
   const hr = await grant('hr-head')
@@ -89,7 +89,7 @@ test('closing an oversight officer’s account or revoking their role needs an o
   )
 })
 
-test('the console can bypass an unreachable second person, and doing so raises alerts', async (t) => {
+test('the command line can skip a required confirmation when the confirming person is unreachable, which raises alerts', async (t) => {
   const {deps, staff, grant, grantOf, unitId} = await newOffice(t)
   const hr = await staff('hr-head')
   const {accountId, client, role, scopeKind, fromDay} = await grant('chief-auditor')
@@ -149,7 +149,7 @@ test('a password link for someone acting for the governor needs confirmation, an
   t.regex((await alertTexts(hr.client)).join(), /ลงนามแทนผู้ว่าราชการจังหวัดไม่ได้อีก/)
 })
 
-test('an unacknowledged role from initial setup cannot manage complaint cases, and HR can reject it', async (t) => {
+test('a user given a role during initial setup cannot manage complaint cases until HR acknowledges the role, and HR can reject the role instead', async (t) => {
   const {deps, grant, grantOf} = await newOffice(t)
   const [known, unknown] = [await grant('deputy-governor'), await grant('deputy-governor')]
   const hr = await grant('hr-head')

@@ -24,7 +24,7 @@ async function office(t: ExecutionContext) {
   return {deps, admin, hr, unitId, officialId, form, stored}
 }
 
-test('one form makes an account for an official, with an alert, and a role that waits for a second person', async (t) => {
+test('one form creates an official’s account, alerts HR, and assigns a role that awaits a second person’s confirmation', async (t) => {
   const {admin, hr, unitId, officialId, form, stored} = await office(t)
   const {text} = await admin.post('/accounts', form)
   t.deepEqual(await stored(), {name: 'นายมานะ ใจดี', officialId, role: 'auditor', scopeId: unitId, awaitsSecond: 1})

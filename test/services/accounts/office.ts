@@ -56,7 +56,7 @@ export async function setUpAccountsOffice(
 export const password = 'สะพานมิตรภาพ ข้ามโขง'
 let hash: Promise<string> | undefined
 
-/** Creates an account with the given roles, which can sign in with the shared test `password`. */
+/** Creates an account with the given roles, which can sign in with `testAccountPassword`. */
 export async function createPasswordAccount(
   deps: Deps,
   accountName: string,

@@ -1,4 +1,5 @@
-// A holder of the same role confirms a grant, a password link or a factor reset only within the holder's own units.
+// Role assignments, password links and second-factor resets can need a second person's confirmation. These tests check
+// that a colleague with the same role can confirm them only for the units that the colleague's role covers.
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newId} from '#lib'
@@ -85,7 +86,7 @@ async function assertConfirms(t: ExecutionContext, client: Client, decision: Dec
   t.is(await confirm(client, decision), 303)
 }
 
-test('a holder of the same role can confirm it for their own agency and its branches, but not for another agency or the province', async (t) => {
+test('a user can confirm a colleague’s assignment to the user’s own role in their agency and its branches, but not in another agency or province-wide', async (t) => {
   const {province, treasury, lands, branch, staff, grant} = await twoAgencies(t)
   const chief = await staff(treasury, 'head-of-office')
   for (const role of privilegedRoles) {
@@ -102,7 +103,7 @@ test('a holder of the same role can confirm it for their own agency and its bran
   }
 })
 
-test('the units of one role do not widen the scope of another role', async (t) => {
+test('having a different role in another agency does not let a user confirm role assignments for that agency', async (t) => {
   const {province, treasury, lands, staff, grant} = await twoAgencies(t)
   const governor = await staff(province, 'governor')
   const peer = await staff(treasury, clerk)
@@ -115,7 +116,7 @@ test('the units of one role do not widen the scope of another role', async (t) =
   await assertConfirms(t, peer, headship)
 })
 
-test('during initial setup, a role assignment does not wait for a holder of the same role in another agency', async (t) => {
+test('during initial setup, a role assignment needs no confirmation if the only other user with that role is in another agency', async (t) => {
   const {treasury, lands, branch, staff, grant} = await twoAgencies(t)
   await staff(treasury, clerk)
   const {accountId} = await staff(lands)
@@ -178,7 +179,7 @@ for (const [kind, name] of [
     await assertConfirms(t, peer, await recover(accountId, operator))
   })
 
-  test(`${name} of the only overseer is confirmed by an HR officer of the province, and not of one agency`, async (t) => {
+  test(`${name} for the only oversight officer can be confirmed by a province-wide HR officer, but not by an agency’s HR officer`, async (t) => {
     const {province, treasury, operator, staff, [kind]: recover} = await twoAgencies(t)
     const {accountId} = await staff(province, 'hr-head')
     const ofAgency = await staff(treasury, 'hr-officer')

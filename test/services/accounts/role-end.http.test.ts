@@ -156,7 +156,7 @@ test('a role that ended without a successor stays in the handover list until it 
   t.deepEqual(await roles(), [])
 })
 
-test('the upgrade dates the end of a previously revoked role by its revocation, or by the departure that caused it', async (t) => {
+test('the upgrade sets a revoked role’s end date from its revocation date, or from the official’s departure if that caused the revocation', async (t) => {
   const db = await releasedDatabase(t, 3)
   const grants = await db
     .selectFrom('roleGrant')

@@ -129,7 +129,7 @@ test('a role assignment can be confirmed by a holder of the same role, but not b
   t.is((await client.as(auditor.cookie).postJson(`/accounts/grants/${id}/confirmation`, {version: 1})).status, 200)
 })
 
-test('the second person may refuse with a reason, and the role never takes effect', async (t) => {
+test('the person asked to confirm a role assignment can reject it with a reason, and the role never takes effect', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const head = await createPasswordAccount(deps, 'head', ['head-of-office'])
@@ -178,7 +178,7 @@ test('when no one could confirm it, a privileged role takes effect immediately a
   t.regex(JSON.stringify(later.json().history), /มีผลโดยไม่มีผู้ยืนยัน/)
 })
 
-test('the initial-setup waiver of confirmation does not apply again after all oversight officers have left', async (t) => {
+test('role assignments need confirmation even after all oversight officers have left, because only initial setup is exempt', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const old = await createPasswordAccount(deps, 'old', ['governor'])

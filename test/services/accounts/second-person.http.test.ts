@@ -42,7 +42,7 @@ test('a password link for a governor who has never signed in needs confirmation 
 const order = {doneOn: '4/1/2570', paperNumber: '12/2570', signer: 'นายสมชาย ใจดี'}
 const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: sampleFileBytes.pdf}
 
-test('once a head of HR exists, the governor’s role is confirmed from the signed order, and the front office is notified', async (t) => {
+test('once there is a head of HR, a governor’s role assignment is confirmed by recording the signed order, and the front office gets a task for it', async (t) => {
   const {deps, admin, grant} = await newOffice(t)
   const hr = await grant('hr', 'hr-head')
   const tasksOf = async (accountId: string) => {

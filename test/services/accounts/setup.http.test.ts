@@ -26,7 +26,7 @@ test('while no account exists, every URL redirects to the initial setup', async 
   t.regex((await client.get('/setup?lang=en')).text, /Create the administrator/)
 })
 
-test('the setup code from the console creates the first administrator, with no assigner, and signs them in', async (t) => {
+test('entering the setup code shown on the console creates the first administrator and signs them in, with nobody recorded as assigning the role', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const code = (await firstRunCode(deps)) ?? ''
   t.regex(code, /^[0-9A-Z]{5}-[0-9A-Z]{5}$/)

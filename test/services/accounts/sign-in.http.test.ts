@@ -55,7 +55,7 @@ test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
     t.regex(cookie, /; secure/i)
 })
 
-test('the session a browser had before ends when it signs in', async (t) => {
+test('signing in ends the browser’s previous session', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const somchai = await createPasswordAccount(deps, 'somchai')
   const answer = await client.as(somchai.cookie).post('/sign-in', {accountName: 'somchai', password})

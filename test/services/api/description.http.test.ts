@@ -178,7 +178,7 @@ once(
   },
 )
 
-once('an API client that follows every link never sees a docket, national ID or petitioner’s name', async (t) => {
+once('an API client that follows every link never sees a disciplinary case, a national ID or a petitioner’s name', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db, keys} = deps
   const nobody = await serve(t, deps)

@@ -16,7 +16,7 @@ const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) =>
   (await get('/personnel/nothing')).status !== 401
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
 
-test('requiring a second factor for a role permanently revokes the tokens of its holders who have no factor', async (t) => {
+test('requiring a second factor for a role permanently revokes the API tokens of users who have that role but no second factor', async (t) => {
   const {deps, nobody, owner, demand} = await factorOffice(t)
   const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
   const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
@@ -57,7 +57,8 @@ test('adding a required second factor revokes earlier tokens, even unused ones, 
   const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})
   const client = nobody.as(cookie)
   const programs = [await createApiClient(volunteer), await createApiClient(client)]
-  // Simulates the start date of a role that was assigned in advance, which produces no event.
+  // Simulates a role that was assigned in advance reaching its start date. The row is updated directly, because no
+  // event is recorded when that date arrives.
   await deps.db.updateTable('roleGrant').set({role: 'hr-head'}).where('accountId', '=', accountId).execute()
   for (const each of [volunteer, client]) await addApp(each)
   programs.push(await createApiClient(client))

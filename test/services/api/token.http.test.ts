@@ -89,7 +89,7 @@ once('the owner is notified of a new token by an email that contains neither its
   t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${defaultTokenInput.name}`))
 })
 
-once('rejected token requests are in the traffic log, except those to docket or complaint pages', async (t) => {
+once('rejected API token requests are written to the traffic log, except requests for disciplinary case or complaint pages', async (t) => {
   const {deps, hr} = await office(t)
   const program = await createApiClient(hr)
   const wrong = apiClientWithToken(hr, 'mukda_wrong')
@@ -147,7 +147,7 @@ test('no token can access accounts, tokens, signatures, dockets or encrypted dat
   }
 })
 
-test('the trail names the token that acted, and a write returns only the location of a page that the token may not read', async (t) => {
+test('a write by API token is recorded under the token’s name, and returns only a URL if the token may not read the resulting page', async (t) => {
   const {deps, officer, matter} = await linkOffice(t)
   const program = await createApiClient(officer, {name: 'ตู้รับเรื่อง'})
   const {id, address: path} = await matter()
@@ -211,7 +211,7 @@ test('tokens are permanently revoked when their account is closed or its passwor
   t.deepEqual(await Promise.all(programs.map(works)), [401, 401, 200])
 })
 
-test('a token created on the command line is shown to its owner until acknowledged, even if it was revoked', async (t) => {
+test('the owner sees a notice about an API token created on the command line until acknowledging it, even if the token was revoked', async (t) => {
   const {deps, hr, admin} = await office(t)
   const {id} = await transact(deps, await consoleCaller(deps), (tx) =>
     createApiToken(tx, deps, hr.accountId, {...defaultTokenInput, access: 'read'}),
@@ -226,7 +226,7 @@ test('a token created on the command line is shown to its owner until acknowledg
   t.false(await isTold())
 })
 
-test('a docket’s agenda item is hidden from API tokens, even if their owners may read it', async (t) => {
+test('an agenda item about a disciplinary case is hidden from API tokens, even if their owners may read it', async (t) => {
   const {reported, meeting, members, secretary, accused} = await subcommitteeOffice(t)
   const programs = [await createApiClient(secretary), await createApiClient(members[1] as Client)]
   const docket = await reported()

@@ -150,7 +150,7 @@ test('for every role, lists of approval requests, steps and mandates match the r
     t.true((reached.get(role) ?? 0) > 20, `${role} reaches some of the rows`)
 })
 
-test('with any mandates, lists match row-level permissions, and a mandate covers only its document types, amount limit and agencies', async (t) => {
+test('for any delegation or acting orders, lists match row-level permissions, and each order covers only its document types, amount limit and agencies', async (t) => {
   const deps = await testDeps(t)
   const {some} = await house(deps)
   const me = await person(deps, {roles: [], unitId: null})

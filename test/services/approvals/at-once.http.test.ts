@@ -65,7 +65,7 @@ test('recording a paper signature after an on-screen signature gives a conflict 
   t.is(office.bought.ended.length, 1)
 })
 
-test('an approver whose step was signed by someone else keeps their comment in the form for the next step that they may sign', async (t) => {
+test('if someone else signs an approval step first, the late approver’s comment is carried into the form for the next step that they may sign', async (t) => {
   const office = await approvalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const other = await office.staff('deputy-governor', 'รองผู้ว่าอีกคน')

@@ -38,7 +38,7 @@ test('a party that declines to sign must give a reason, and the request is rejec
   t.like(office.bought.ended, [{state: 'rejected', words: 'เป้าหมายสูงเกินไป'}])
 })
 
-test('a party with no known signer is not skipped', async (t) => {
+test('the second party cannot sign a two-party document before the first, even if the first party has no known signer', async (t) => {
   const office = await approvalOffice(t)
   const paper = await office.proposed({route: 'sides'})
   t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'sign'})).status, 403)

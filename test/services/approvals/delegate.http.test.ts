@@ -53,7 +53,7 @@ test('the signature block shows when the signer is acting for a head or acting i
   ])
 })
 
-test('a post holder signs as the post holder, even if they also have an acting order', async (t) => {
+test('a governor who also has an order to act for the governor signs as governor, not as acting governor', async (t) => {
   const office = await approvalOffice(t)
   const second = await office.staff('governor', 'ผู้ว่าคนใหม่')
   await office.mandate(second, {kind: 'acting-for'})

@@ -43,7 +43,7 @@ async function changing(t: ExecutionContext) {
   return {...office, change, inInk}
 }
 
-test('a request that differs from its current record cannot be approved on screen, and its submitter can resubmit it on the same route', async (t) => {
+test('an approval request whose record has since changed cannot be approved on screen, and can be resubmitted to the same approvers', async (t) => {
   const office = await changing(t)
   const {clerk, governor, staff, proposed, change} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
@@ -70,7 +70,7 @@ test('a request that differs from its current record can still be rejected', asy
   t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
 })
 
-test('a colleague cannot resubmit an outdated request if its original submitter could then sign it', async (t) => {
+test('a colleague cannot resubmit an outdated approval request if that would let the original submitter approve their own work', async (t) => {
   const office = await changing(t)
   const {bought, staff, mandate, proposed, change} = office
   const author = await staff(null, 'ปลัด')
@@ -87,7 +87,7 @@ test('a colleague cannot resubmit an outdated request if its original submitter 
   )
 })
 
-test('a paper signature on an outdated request is valid, and the submitter has an amendment task until a later request is signed', async (t) => {
+test('a paper signature is valid even if the record changed after submission, and the submitter has a task to amend it until a later request is signed', async (t) => {
   const office = await changing(t)
   const {deps, clerk, governor, proposed, change, inInk} = office
   await inInk(await proposed())
@@ -106,7 +106,7 @@ test('a paper signature on an outdated request is valid, and the submitter has a
 })
 
 for (const isSecret of [false, true])
-  test(`entering a reason closes the amendment task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
+  test(`explaining why a signed document differs from its record closes the amendment task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
     const {deps, clerk, governor, proposed, change, inInk} = await changing(t)
     Object.assign((await loadApprovalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
     const paper = await proposed()
@@ -141,7 +141,7 @@ test('batch signing and the signing folder report requests that differ from thei
   t.regex(await flashOf(clerk, folder), /2 เรื่อง.*ไม่ตรงกับข้อมูลปัจจุบัน 1 เรื่อง/)
 })
 
-test('a recorded approval can be withdrawn after the holiday calendar changes, but a recorded return cannot after the plan is edited', async (t) => {
+test('a plan’s paper approval can be withdrawn after holidays change, but a paper decision to return the plan cannot be withdrawn after the plan is edited', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, chief, governor, plan} = office
   await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))

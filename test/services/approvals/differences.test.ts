@@ -23,7 +23,7 @@ test('the cells of a differing row are shown with their column headings', (t) =>
   t.deepEqual(shown(findMissingLines(frozen, now.blocks)), [inRecords])
 })
 
-test('a changed heading makes no row differ, and empty cells and headings are left out', (t) => {
+test('the document comparison ignores renamed column headings, and omits empty cells and empty headings from its output', (t) => {
   const now = documentWith('|ก่อน|หลัง', 'สมชาย|25,470|26,000', 'สมศรี|20,000|21,000', 'รวม||47,000')
   for (const differences of [diffDocumentLines(frozen, now), findMissingLines(frozen, now.blocks)])
     t.deepEqual(shown(differences), ['ข้อมูลปัจจุบัน: รวม · หลัง: 47,000'])

@@ -36,7 +36,7 @@ test('several approval requests are printed as one file, and their signatures ar
   for (const paper of papers) t.is((await readApprovalPage(clerk, paper)).files.length, 1)
 })
 
-test('a signing folder is recorded all or nothing, and the error names the request that fails', async (t) => {
+test('paper signatures for a batch of approval requests are saved all or nothing, and the error names the request that fails', async (t) => {
   const {clerk, papers, send, states, record, chiefId} = await folder(t)
   const refused = await send({'signedOn-head-of-office': '13/1/2570'})
   t.deepEqual(extractErrorFields(refused), ['papers', 'signedOn-governor'])

@@ -31,7 +31,7 @@ test('a decided memorandum keeps its emblem, telephone number and digit style wh
   t.regex(await printedText(clerk.client, `${decided}/print?digits=thai`), /๔๒๐๐/)
 })
 
-test('the proposer numbers a decided memorandum, and the number is destroyed with the record', async (t) => {
+test('the submitter can give a decided memorandum its document number, which is erased when the underlying record is destroyed', async (t) => {
   const office = await approvalOffice(t)
   const {deps, clerk, governor, proposed} = office
   const request = await proposed()

@@ -10,7 +10,7 @@ import {
 
 const pdf = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf}
 
-test('a paper signature recorded by the front office counts from its signing date, and the trail names both recorder and signer', async (t) => {
+test('a paper signature entered by the front office takes effect on its signing date, and the audit trail names who entered it and who signed', async (t) => {
   const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
@@ -86,7 +86,7 @@ test('a paper signer must have had authority on the signing date, including unde
   t.deepEqual(step, {mandateId: order, capacity: 'acting-for'})
 })
 
-test('a mandate ended today still covers a paper signature dated yesterday', async (t) => {
+test('a delegation that is ended today remains valid for a paper signature dated yesterday', async (t) => {
   const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {createNameFreezer} from '#services/approvals'
 
-test('a document that names one unit in two ways gets the same names when it is regenerated for signing', (t) => {
+test('when a document uses two different names for one unit, regenerating it for signing reproduces both names', (t) => {
   const names = ['หน่วยตรวจสอบภายในจังหวัด', 'หน่วยงานตรวจสอบภายใน']
   const proposed = createNameFreezer()
   const first = names.map((name) => proposed.say('unit', name))

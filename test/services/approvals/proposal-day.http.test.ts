@@ -35,7 +35,7 @@ test('a request uses the entered submission date, unless that is in the future o
   await postAccepted(t, chief, form, {proposedOn: '8/1/2570'})
 })
 
-test('a signature that predates the proposal is accepted after the proposing office has corrected the date', async (t) => {
+test('a signature dated before the request’s submission is accepted once the submitting office corrects the submission date', async (t) => {
   const office = await approvalOffice(t)
   const {clerk, governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')

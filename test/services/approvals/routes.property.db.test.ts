@@ -44,7 +44,8 @@ const decided = approverOffices.slice(1).flatMap((last, at): RouteTemplate[] =>
 const routes = [...decided, ...twoSided]
 
 /**
- * The outcome to submit for each intent and step type. The `amiss` outcomes are deliberately invalid for their step.
+ * Maps a simulated approver's answer (such as yes, no or send back) and the type of approval step to the `outcome`
+ * value to submit. The `amiss` answer gives a value that is deliberately invalid for that type of step.
  */
 const answers = {
   yes: {opinion: 'agree', signature: 'sign', decision: 'approve', information: 'note', orders: 'order'},

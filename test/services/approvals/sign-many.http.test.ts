@@ -179,7 +179,7 @@ test('paging through the inbox and the front office’s list returns each reques
   )
 })
 
-test('a signed request links to the request that has waited longest', async (t) => {
+test('after signing, the page links to the approver’s oldest pending request', async (t) => {
   const office = await approvalOffice(t)
   const {governor} = office
   const [first = '', second = ''] = [await office.proposed(), await office.proposed()]

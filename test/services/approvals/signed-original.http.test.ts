@@ -17,7 +17,7 @@ async function draftedCharter(t: ExecutionContext) {
   return {...office, charter, print, scanFor, approved}
 }
 
-test('one form takes number, date, scan and the signer’s changes, and the archive shows them', async (t) => {
+test('one form records a signed document’s number, date, scan and the signer’s text changes, and the archived document shows them', async (t) => {
   const {deps, chief, staff, charter, print, record, approved, scanFor} = await draftedCharter(t)
   const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.regex((await chief.client.get(`${request}/paper`)).text, /name="letter".*name="scan".*name="signerChanges"/s)
@@ -36,7 +36,7 @@ test('one form takes number, date, scan and the signer’s changes, and the arch
   t.is(await scanFor(head), undefined, 'an agency reads the published charter, but not its request')
 })
 
-test('the number and the signer’s changes are withdrawn with a signature that was recorded wrongly', async (t) => {
+test('withdrawing a wrongly entered paper signature also removes the document number and the signer’s text changes', async (t) => {
   const {chief, charter, print, record, approved, versionOf} = await draftedCharter(t)
   const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
@@ -46,7 +46,7 @@ test('the number and the signer’s changes are withdrawn with a signature that 
   t.notRegex((await chief.client.get(print)).text, /0017\.5\/88|ตัดวรรคท้าย/)
 })
 
-test('an approval from paper gives the archived document its number and scan, also after a correction', async (t) => {
+test('entering an approval that was signed on paper adds its number and scan to the archived document, also after the entry is corrected', async (t) => {
   const {deps, chief, charter, print, scanFor} = await draftedCharter(t)
   const paper = {...approvedOnPaper, signer: 'นายวิชัย ใจดี'}
   t.is((await submitWithScan(chief.client, `${charter}/from-paper`, paper)).status, 303)
@@ -60,7 +60,7 @@ test('an approval from paper gives the archived document its number and scan, al
   }
 })
 
-test('a number that is recorded while the request waits goes into the archived memorandum', async (t) => {
+test('a document number entered while approval is pending appears on the archived memorandum', async (t) => {
   const {chief, charter, print, record, approved} = await draftedCharter(t)
   const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)

@@ -8,7 +8,7 @@ import {extractErrorFields, paperSigningOffice} from '../../support/services/pen
 import {printedText} from '../../support/services/wording.ts'
 
 for (const foundBy of ['post', 'role'])
-  test(`a governor who is found by ${foundBy} counts as a signer only until the day before retirement`, async (t) => {
+  test(`a governor identified by ${foundBy} is accepted as a signer only for dates before retirement`, async (t) => {
     const {deps, home, clerk, staff, governorId, waiting, record} = await paperSigningOffice(t)
     const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
     await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
@@ -21,7 +21,7 @@ for (const foundBy of ['post', 'role'])
     t.is((await record(request, {...approved, signedOn: '11/1/2570'})).status, 303)
   })
 
-test('a governor whose role outlasts the retirement day signs on screen only after the file is corrected', async (t) => {
+test('a governor past the recorded retirement date cannot sign on screen, despite an active role, until the personnel file is corrected', async (t) => {
   const office = await paperSigningOffice(t)
   const {deps, staff, governorId, waiting} = office
   const governor = await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId})

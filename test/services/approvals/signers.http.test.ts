@@ -34,8 +34,9 @@ async function actorOf({db, clock}: Deps, accountId: string | null) {
 const waiting: Office = (t) => seeded(t, exampleProvince)
 
 /**
- * Returns a setup that resubmits the latest record of a document type, for types whose requests in the example are all
- * decided. Resets the record's status in `table`, if given.
+ * Returns a test setup function for a document type that has no pending approval request in the example data. The
+ * function creates a pending request by resubmitting the latest record of that type. If `table` is given, the record's
+ * status in that table is reset.
  */
 const again =
   (table?: keyof Database): Office =>

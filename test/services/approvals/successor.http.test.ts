@@ -32,7 +32,7 @@ async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay 
 
 const isOnToday = async ({client}: Staff) => (await client.getJson('/')).text.includes('/decisions/proposed')
 
-test('a request passes from the former head of HR to her successor', async (t) => {
+test('access to a pending approval request passes from the former head of HR to the successor', async (t) => {
   const {deps, as, hr, paper, approve} = await proposedOrder(t)
   await endRoles(deps, hr.accountId)
   const successor = await as('hr-head')
@@ -49,7 +49,7 @@ test('a request passes from the former head of HR to her successor', async (t) =
   t.is((await approve(successor)).status, 303)
 })
 
-test('the next chief auditor recalls the charter; an auditor and the former chief cannot', async (t) => {
+test('a new chief auditor can recall the predecessor’s request to approve the charter, but an auditor and the former chief cannot', async (t) => {
   const {deps, chief, auditor, staff} = await paperSigningOffice(t)
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1'})
   const {location} = await chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
@@ -115,7 +115,7 @@ test('a delegate sees an order’s salaries only while it awaits their decision'
   t.notRegex((await deputy.client.get(office.paper)).text, pay)
 })
 
-test('a signing folder’s shared scan is open only to users who may read all its requests', async (t) => {
+test('a scan that covers several approval requests can be opened only by users who may read all of those requests', async (t) => {
   const {as, clerk, paper, waiting, governorId} = await proposedOrder(t)
   const purchase = await waiting()
   const papers = [paper, purchase].map((each) => `${requestIdFromPath(each)}.1`)
@@ -131,7 +131,7 @@ test('a signing folder’s shared scan is open only to users who may read all it
   t.is((await clerk.client.get(own.href)).status, 200)
 })
 
-test('a handover lists a returned request, which the successor finds on Today', async (t) => {
+test('an approval request returned for revision is listed in the submitter’s handover, and appears on the successor’s Today page', async (t) => {
   const {deps, as, hr, chief, paper, record, governorId} = await proposedOrder(t)
   const returned = {signer: governorId, outcome: 'return', returnTo: '0', words: 'แก้ไข', signedOn: '15/1/2570'}
   t.is((await record(paper, returned, hr)).status, 303)

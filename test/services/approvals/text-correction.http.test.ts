@@ -209,7 +209,7 @@ test('a correction that changes nothing, or removes a period with results, is re
   t.regex((await correct(hr, path, /terms$/, {periods: ['12']})).text, /ตัดรอบ 6 เดือนออกไม่ได้/)
 })
 
-test('an agreement’s responsible party needs a second person to replace the scan that HR attached', async (t) => {
+test('the official responsible for a performance agreement needs a second person’s confirmation to replace the scan that HR attached', async (t) => {
   const {hr, head, governor, path} = await agreementFromPaper(t)
   const scan = async () => (await readPaperActs(hr.client, path))[0]?.scans[0]?.id ?? ''
   const [mark] = await readPaperActs(hr.client, path)
@@ -248,7 +248,7 @@ test('neither a correction nor an amendment can turn an indicator with a numeric
   t.regex((await submit(hr, `${path}/proposal`)).text, /บันทึกผลไว้แล้ว/)
 })
 
-test('an agreement signed on paper can still be corrected or withdrawn after an amendment is withdrawn and a report is returned', async (t) => {
+test('a withdrawn amendment and a returned progress report do not prevent correcting or withdrawing an agreement that was signed on paper', async (t) => {
   const office = await agreementFromPaper(t)
   const {hr, head, path, record} = office
   const accepted = async (form: string, typed?: Typed) =>

@@ -13,7 +13,8 @@ const datedForms: Record<string, string[]> = {
   'control-certificate': ['/duties/control/reports/:id/proposal'],
   'decoration-list': ['/duties/development/documents/:id/proposal'],
   'development-plan': ['/duties/development/documents/:id/proposal'],
-  // The form for a signed step builds its fields from the kind of step, so the tests of dockets cover its date.
+  // No form is listed for disciplinary cases. Their form's fields depend on the kind of procedural step, so past dates
+  // are covered by the disciplinary case tests instead.
   discipline: [],
   'disposal-list': ['/duties/privacy/retention/:kind/list', '/duties/privacy/disposals/:id/proposal'],
   'engagement-report': ['/audit/engagements/:id/report/proposal'],
@@ -37,8 +38,8 @@ const datedForms: Record<string, string[]> = {
 }
 
 /**
- * Approval types that accept no past date. Mukda calculates their figures at submission, so no earlier document can
- * have the same text.
+ * Approval types whose requests cannot be backdated. Mukda calculates the figures in these documents at the moment of
+ * submission, so the document cannot have existed on an earlier date.
  */
 const countedWhenProposed = ['compliance-statement', 'rule-change']
 

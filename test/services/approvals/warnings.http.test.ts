@@ -39,7 +39,7 @@ async function proposedPromotion(t: ExecutionContext) {
 
 const breach = /ใบสั่งการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*สมชาย[^\n]*ไม่ได้อ้างการมอบอำนาจ[^\n]*มาตรา 57/s
 
-test('the approval slip shows a breach in Thai in print, in Word and in a printed folder, both before and after the compliance check', async (t) => {
+test('a rule violation appears in Thai on the approval slip when printed alone, in a batch or as Word, whether or not the compliance check has run', async (t) => {
   const {deps, hr, request} = await proposedPromotion(t)
   const unchecked = await printedText(hr, `${request}/print`)
   t.regex(unchecked, breach)
@@ -93,8 +93,8 @@ test('for every document type, the approval slip prints the rule results, warnin
     {text: `ผลการตรวจของ ${subject}`, isSecret: false},
     {text: 'ผลการตรวจเรื่องลับ', isSecret: true},
   ]
-  // The test's purchase request takes on the subject and secrecy of each document type, which decide what is looked up
-  // and printed.
+  // One test purchase request stands in for every document type. In each iteration the request gets that type's
+  // `subject` and `secrecy`, because these two values decide which warnings are looked up and printed.
   const purchase = (await loadApprovalKinds(deps.modules)).get('purchase') ?? {}
   for (const [matter, {subject, secrecy}] of await loadApprovalKinds(modules)) {
     Object.assign(purchase, {secrecy, doubt: async () => 'ยังไม่ได้ตรวจกับต้นฉบับ'})
@@ -132,7 +132,7 @@ for (const way of ['screen', 'paper'])
     t.notRegex(warnings.join(), /มาตรา 57/)
   })
 
-test('the approval slip for a step of a docket lists the docket’s rule breaches', async (t) => {
+test('the approval slip for a step in a disciplinary case lists the case’s rule violations', async (t) => {
   const {head, minor} = await decidingOffice(t)
   const docket = await minor()
   t.true((await docket.send('penalty-ordered', salaryDeductionInput)).status < 300)
@@ -140,7 +140,7 @@ test('the approval slip for a step of a docket lists the docket’s rule breache
   t.regex(await printedText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
 })
 
-test('the request to amend a finding names the finding and its engagement as its parents', async (t) => {
+test('an approval request to amend a finding refers to both the finding and its audit engagement as parent records', async (t) => {
   const audit = await setUpFindingResponses(t)
   const {deps, chief, governor} = audit
   const id = await audit.issued()

@@ -30,7 +30,7 @@ const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingCo
 })
 
 onceOf(test)(
-  'every briefing item is either shown or included in the overflow count, and each non-empty section shows at least one item',
+  'every briefing item is either shown or counted among the items that did not fit, and each non-empty section shows at least one item',
   (t) => {
     const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
     const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
@@ -48,7 +48,7 @@ onceOf(test)(
 
 const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
-quick(onceOf(test))('a briefing section that is shown in full has no overflow line', (t) => {
+quick(onceOf(test))('a briefing section whose items all fit has no line about further items', (t) => {
   t.deepEqual(
     fitBriefingToPage(full, translator('th')).map(({rest}) => rest),
     [null, null, null, null],
@@ -141,7 +141,7 @@ test('the briefing lists the meetings to which the governor is invited this week
   t.notRegex((await governor.get('/monday/print')).text, /จำเลย/)
 })
 
-test('the briefing lists a docket’s approval request without its title, on screen and in print', async (t) => {
+test('the briefing lists a disciplinary case’s approval request without its title, on screen and in print', async (t) => {
   const {reported, chief, governor, deps} = await subcommitteeOffice(t)
   const docket = await reported()
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})

@@ -67,7 +67,7 @@ test('every figure on a card matches the list that it links to', async (t) => {
   }
 })
 
-test('a matter that is hidden from the governor is excluded from the governor’s counts', async (t) => {
+test('a petition that is hidden from the governor is excluded from the totals on the governor’s overview', async (t) => {
   const {deps, nobody, province, matter, officer} = await centreOffice(t)
   const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
   await matter({title: 'ฝายแตก'})

@@ -241,7 +241,7 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
   t.truthy((await papersOn(secretary, meeting))[1]?.behind, 'those who have the earlier minutes')
 })
 
-test('a matter’s letter cannot be emailed if someone is excluded from the matter', async (t) => {
+test('a petition’s referral letter cannot be emailed if any person is barred from seeing the petition', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   await withMail(t, deps)
   const matter = await sorted()
@@ -252,7 +252,7 @@ test('a matter’s letter cannot be emailed if someone is excluded from the matt
   t.is((await officer.get(href)).status, 409)
 })
 
-test('a Service Link letter is emailed without the informant’s details, and cannot be emailed once its matter is hidden', async (t) => {
+test('a referral letter is emailed without the informant’s details, and cannot be emailed once its petition is hidden', async (t) => {
   const {deps, officer, district, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
@@ -308,7 +308,7 @@ test('an emailed letter has the office address and telephone number from when it
   t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(sampleFileBytes.png))
 })
 
-test('an emailed Service Link letter omits text that names the petitioner of a matter that was merged later', async (t) => {
+test('an emailed referral letter omits text that names a petitioner, even if that person’s petition was merged into the case later', async (t) => {
   const {deps, officer, sorted, matter: enter} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const lead = await sorted()

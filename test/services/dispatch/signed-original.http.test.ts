@@ -50,7 +50,7 @@ const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string
     attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}),
   )
 
-test('the signed scan is mailed with the copy, and replaces the copy if the signer changed the wording', async (t) => {
+test('an email attaches both the signed scan and the generated document, or only the scan if the signer changed the wording', async (t) => {
   const {client, form, original} = await urgentNotice(t)
   t.is((await client.upload(original, {version: '0'}, scan)).status, 303)
   const both = await form.send()
@@ -76,7 +76,7 @@ for (const [fault, change, reason] of [
   ['too large', {size: maxMailBytes + 1}, /ไฟล์สแกนใหญ่เกิน/],
   ['damaged', {sha256: '0'.repeat(64)}, /อ่านไฟล์สแกนไม่ได้/],
 ] as const)
-  test(`a scan that is ${fault} is left out, and stops the mail if the signer changed the wording`, async (t) => {
+  test(`a scan that is ${fault} is not attached, and the email cannot be sent at all if the signer changed the wording`, async (t) => {
     const {deps, client, form, original} = await urgentNotice(t)
     await client.upload(original, {version: '0'}, scan)
     await writeFixture(deps, (_, tx) =>
@@ -100,7 +100,7 @@ test('the scan of an invitation goes only to recipients who get the whole agenda
   t.false(hasScan(await form.send()))
 })
 
-test('the scan of a Service Link letter is never mailed', async (t) => {
+test('the scan of a letter that refers a petition to an agency is never emailed', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).sent()
   const form = await mailForm(t, deps, officer, dispatchPath({subject: 'Link', id}, 'letter'))

@@ -30,7 +30,7 @@ async function draftNotice(t: ExecutionContext) {
   return {deps, client, admin: people.administrator.client, issue, mailForm, print: `${engagement}/notice/print`}
 }
 
-test('a draft has a draft mark in print and in Word, but its clean copy and its archived copy do not', async (t) => {
+test('a draft is marked as a draft in print and in Word, but the copy for signing and the archived copy are not', async (t) => {
   const {client, print, issue} = await draftNotice(t)
   t.regex((await client.get(print)).text, /ฉบับสำหรับลงนาม.*\(ร่าง\)/s)
   t.regex(await readWordXml(await downloadBytes(client, `${print}?as=word`)), /\(ร่าง\)/)
@@ -79,7 +79,7 @@ for (const [atIssue, later, number] of [
   ['off', 'on', /0017.6\/1/],
   ['on', 'off', /๐๐๑๗.๖\/๑/],
 ] as const)
-  test(`a letter keeps its digits when Thai digits are switched ${later} later on its day of issue`, async (t) => {
+  test(`an issued letter keeps its digit style when the Thai digits setting is switched ${later} later on the same day`, async (t) => {
     const {deps, client, print, issue, mailForm} = await draftNotice(t)
     const setDigits = (value: 'on' | 'off') =>
       writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))

@@ -52,7 +52,7 @@ test('letters and memoranda get the emblem, the urgency mark, the telephone numb
   t.regex(serialiseSheet(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
 })
 
-test('a layout change counts as the same content, but a changed date, urgency or table column does not', (t) => {
+test('a document is considered unchanged if only its layout differs, and changed if a date, the urgency or a table column differs', (t) => {
   for (const view of [letter, memo]) {
     const earlier = renderPartials(view, {...model, ...emptyLayout})
     const archived = parseSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
@@ -64,7 +64,7 @@ test('a layout change counts as the same content, but a changed date, urgency or
   t.false(hasSameContent(sheet('<tr><td>5</td><td></td></tr>'), sheet('<tr><td></td><td>5</td></tr>')))
 })
 
-test('a template with a draft mark of its own gets no second mark, and its clean copy has none', (t) => {
+test('a template that prints its own draft mark gets no second mark, and the copy for signing has no mark', (t) => {
   for (const mark of ['(ร่าง)', '(ร่าง ยังไม่ได้ลงนาม)', 'ฉบับร่าง ยังไม่ได้ส่ง']) {
     const marked = sheet(`<header><p>${mark}</p></header>`)
     t.deepEqual(withDraftMark(marked), marked)

@@ -42,7 +42,7 @@ onBoth(test)('signed copies are listed by their dates, and can be corrected and 
   t.false(await isTaken('มห 902'))
 })
 
-test('recording a signed copy requires a number or a scan, a date that is not in the future, and a document type without archived text', async (t) => {
+test('a signed copy needs a number or a scan and a date that is not in the future, and is accepted only for document types that Mukda does not archive itself', async (t) => {
   const {client, form} = await signedReport(t)
   const valid = {letter: 'มห 900', signedOn: '4/1/2570'}
   t.is((await client.post(form, {...valid, letter: ''})).status, 422)
@@ -59,7 +59,7 @@ test('destroying a record deletes the scans of its signed copies', async (t) => 
   t.deepEqual(await scans(), [])
 })
 
-test('recording a signed copy of a follow-up report clears its one-off remark and keeps the unit’s default wording', async (t) => {
+test('recording that a follow-up report was signed clears the text added for that report only, and keeps the unit’s default wording', async (t) => {
   const {chief, auditor, engagement} = await engagementOffice(t)
   for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
     const editor = await findWordingEditorLink(chief, print)

@@ -25,7 +25,7 @@ async function draftNotice(t: ExecutionContext) {
   return {...office, ...addresses, id, issue, client: chief.client}
 }
 
-onBoth(test)('a draft is previewed, reworded and archived in that wording, and is then frozen', async (t) => {
+onBoth(test)('a draft’s wording can be edited and previewed, is archived when the document is issued, and cannot be edited afterwards', async (t) => {
   const {client, people, editor, print, issue} = await draftNotice(t)
   t.true((await client.get(print)).text.includes(editor))
   t.is((await people.auditor.client.get(editor)).status, 403)

@@ -55,7 +55,7 @@ test('every valid wording prints all required values, and braces within a value 
   t.true(valid > 50)
 })
 
-test('a confidential amount typed into a wording is detected only if the writer may read that amount', (t) => {
+test('a writer who types a confidential amount into a document’s wording is warned only if they may read that amount', (t) => {
   const found = (mayRead: boolean) => findLiteralWithheldValues('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
   t.deepEqual([found(true), found(false)], [['32,000'], []])
 })

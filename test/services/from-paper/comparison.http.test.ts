@@ -38,7 +38,7 @@ async function withException(t: ExecutionContext) {
   return {...office, result, record, sent, path: sent.location ?? '', isExcepted}
 }
 
-test('a rule exception recorded from paper takes effect only once a second person has verified its scan', async (t) => {
+test('a rule exception that was signed on paper and entered later takes effect only once a second person has checked it against the scan', async (t) => {
   const {hr, auditor, admin, secretary, result, sent, path, isExcepted} = await withException(t)
   t.true(isAwaitingVerification(sent))
   t.false(await isExcepted())
@@ -62,7 +62,7 @@ test('a rule exception recorded from paper takes effect only once a second perso
   t.is((await auditor.client.post(path, confirm)).status, 409)
 })
 
-test('an entry from paper cannot be verified by the head of the recorder’s unit or by the person concerned', async (t) => {
+test('the entry of a paper-signed document cannot be verified by the unit head of the user who entered it, or by the person it concerns', async (t) => {
   const {hr, auditor, clerk, account, official, record, isExcepted} = await withException(t)
   const sent = await record(await account('hr-officer', await official('อุทัย รับเรื่อง')))
   t.is((await hr.client.post(sent.location ?? '', confirm)).status, 403)
@@ -71,7 +71,7 @@ test('an entry from paper cannot be verified by the head of the recorder’s uni
   t.true(await isExcepted())
 })
 
-test('a rejected or withdrawn entry from paper never takes effect, and is listed in the governor’s monthly report', async (t) => {
+test('a rejected or withdrawn entry of a paper-signed document never takes effect, and is listed in the governor’s monthly report', async (t) => {
   const {hr, auditor, account, clerk, path, record, isExcepted} = await withException(t)
   t.is((await auditor.client.post(path, {outcome: 'rejected'})).status, 422)
   t.is((await auditor.client.post(path, {outcome: 'rejected', reason: 'ไฟล์ว่างเปล่า'})).status, 303)
@@ -93,7 +93,7 @@ test('a rejected or withdrawn entry from paper never takes effect, and is listed
   )
 })
 
-test('an entry from paper cannot be confirmed while the role of the user who recorded it is revoked', async (t) => {
+test('the entry of a paper-signed document cannot be confirmed while the role of the user who entered it is revoked', async (t) => {
   const {deps, hr, auditor, sent, path, isExcepted} = await withException(t)
   const revoke = (revokedAt: string | null) =>
     deps.db.updateTable('roleGrant').set({revokedAt}).where('accountId', '=', hr.accountId).execute()
@@ -136,7 +136,7 @@ test('the chief auditor can record a plan’s first approval alone, but a re-app
   t.is((await readPaperActs(auditor.client, plan)).length, 2)
 })
 
-test('a signer who is not in the personnel register is flagged with an alert, and a same-day signature is listed for the auditors and the signer', async (t) => {
+test('a signer missing from the personnel register raises an alert, and auditors and the signer see paper signatures even if entered on the day of signing', async (t) => {
   const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
   t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
   t.like(await readPaperActs(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])

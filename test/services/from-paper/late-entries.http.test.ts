@@ -29,7 +29,7 @@ test('a backdated entry from an ordinary form is listed with its delay in days, 
   t.like((await listOf(await as('head-of-office', id)))[0], {href: register, under: 'ออกเลข'})
 })
 
-test('a correction is listed as a late entry if it moves the date back, but not if it keeps the date', async (t) => {
+test('a correction appears in the list of backdated entries if it makes the record’s date earlier, but not if it keeps the date', async (t) => {
   const {hr, auditor, register} = await backDated(t)
   const fields = {label: 'เช่าเรือ', reason: 'พิมพ์ผิด', version: '1'}
   t.is((await hr.post(`${register}/entries/1`, {...fields, takenOn: '4/1/2570'})).status, 303)
@@ -58,7 +58,7 @@ test('late entries of secret records neither appear nor affect pagination for a 
   t.deepEqual(await gapsFor(governor, '?from=1'), ['11'])
 })
 
-test('the late entry of a matter hidden from the governor is omitted from the governor’s list, but the auditor still sees its delay', async (t) => {
+test('a backdated entry about a petition hidden from the governor is omitted from the governor’s list, but the auditor sees how late it was entered', async (t) => {
   const {deps, as, id, auditor} = await backDated(t)
   await deps.db.updateTable('paperRecord').set({subject: 'Matter'}).execute()
   t.deepEqual(await gapsFor(await as('governor', id)), [])

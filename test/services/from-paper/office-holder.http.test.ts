@@ -18,7 +18,7 @@ test('an approval slip prints the name of a governor who has no account, and lea
   t.like(await readPageJson(auditor, `${plan}/print`), {signerName: auditor.name})
 })
 
-test('an invitation bears the name of the secretary, and a resolution’s letter that of the chair', async (t) => {
+test('a meeting invitation prints the secretary’s name as signer, and a letter about a resolution prints the chair’s name', async (t) => {
   const office = await fourAccountOffice(t)
   const {deps, secretary, governor, chief} = office
   const committeeId = await seatedCommittee(t, office)

@@ -13,7 +13,7 @@ import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 const concerned = translator('th')('paperRecord.signer.concerned')
 
-test('an unknown signer raises an alert on the province’s order, and none on a department’s', async (t) => {
+test('a signer missing from the personnel register raises an alert for an order issued by the province, but not for one issued by a central department', async (t) => {
   const {order, post, auditor, treasurer, client} = await hrPaperOffice(t)
   await post(`${await order()}/enforcement`, {version: '1'})
   t.deepEqual(await alertTexts(auditor.client), [])
@@ -42,7 +42,7 @@ test('the governor may sign an order that assigns the governor an additional dut
   t.is((await pen(path, 'approve')).status, 303)
 })
 
-test('an order about the recorder’s own pay needs a second person, and cannot be changed without that person’s verification', async (t) => {
+test('when a user enters a paper-signed order about their own pay, a second person must verify the order and any change to it', async (t) => {
   const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPaperOffice(t)
   const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
   const path = await order()
@@ -61,7 +61,7 @@ test('an order about the recorder’s own pay needs a second person, and cannot 
   t.is((await client.post(correction, typed)).status, 422)
 })
 
-test('the person who verifies the recorder’s own secondment sees its unit and end date', async (t) => {
+test('when a user enters their own secondment order, the person who verifies it sees the destination unit and end date', async (t) => {
   const {post, pen, hr, auditor, treasury} = await hrPaperOffice(t, {untied: true})
   const path = await post('/personnel/orders', {kind: 'second', subject: 'ให้ช่วยราชการ', effectiveOn: '1/2/2570'})
   await post(`${path}/lines`, {officialId: hr.officialId, toUnitId: treasury, untilOn: '31/3/2570'})
@@ -128,7 +128,7 @@ async function withRound(t: ExecutionContext) {
   return {...office, round, save, signOrder}
 }
 
-test('a salary round in which the recorder’s own increase follows the pool’s table needs no verification, and raises one alert', async (t) => {
+test('a user can enter a paper-signed salary order that gives them the standard percentage without a second person’s verification, but one alert is raised', async (t) => {
   const {deps, client, auditor, governor, round, save, signOrder} = await withRound(t)
 
   const {href, signed} = await signOrder()
@@ -141,7 +141,7 @@ test('a salary round in which the recorder’s own increase follows the pool’s
     t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
 })
 
-test('a salary round that gives the recorder an individual percentage awaits verification, and the chief auditor can open its scan', async (t) => {
+test('a paper-signed salary order that gives the user entering it an individually set percentage awaits verification, and the chief auditor can open its scan', async (t) => {
   const {deps, hr, auditor, signOrder} = await withRound(t)
   await deps.db.updateTable('salaryLine').set({ownPercent: 100}).where('officialId', '=', hr.officialId).execute()
 

@@ -18,8 +18,9 @@ import {alertTexts} from '../../support/services/alerts.ts'
 type Who = 'governor' | 'treasurer' | 'clerk'
 
 /**
- * A test case for one HR action recorded from paper. `able` is an authorised signer, omitted if the signer is outside
- * the province. `concerned` is the person whom the document is about, if any.
+ * A test case for one HR action that is signed on paper and entered later. `able` is a person authorised to sign the
+ * document, and is omitted if the signer works outside the province. `concerned` is the person whom the document is
+ * about, if any.
  */
 type Row = {
   act: string

@@ -36,8 +36,8 @@ import {
 type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
 
 /**
- * A test case. `kind` is an approval type or an action recorded from paper. `second` is the only account that is asked
- * to verify it.
+ * A test case for one kind of document that is signed on paper and entered later. `kind` names the approval type or the
+ * action. `second` is the only account that should be asked to check the entry against its scan.
  */
 type Row = {
   kind: string
@@ -351,8 +351,8 @@ const rows: Row[] = [
 ]
 
 /**
- * Actions that an account linked to a personnel file cannot record about its owner. Their tests use an unlinked account
- * with the same name.
+ * Actions that users may not enter about themselves if their account is linked to their personnel file. To reach the
+ * second person's verification anyway, the tests use an account that has the official's name but no linked file.
  */
 const byUntiedAccount = [
   'agreement-reported',
@@ -395,8 +395,9 @@ quick(test)(
   'every approval type that can require verification has a test case for the four-account office',
   async (t) => {
     const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
-    // Two types need no test case. A person whom a Damrongtham matter concerns cannot open it, and so cannot record its
-    // letters. A risk report merely shares its code with the risk plan.
+    // Two approval types need no test case. `service-link` is the referral of a petition: a person whom the petition
+    // concerns cannot open it, and so cannot enter its signed letters. `risk-report` qualifies only because it shares
+    // its implementation with the risk plan.
     const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
     t.deepEqual(
       kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),

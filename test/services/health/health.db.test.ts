@@ -75,7 +75,7 @@ test('/health shows details to the administrator, only a status to a client with
   for (const lang of ['th', 'en']) t.is((await client.as(administrator.cookie).get(`/health?lang=${lang}`)).status, 200)
 })
 
-test('confirming the date accepts only the server’s current date, and records no event if the clock has not jumped', async (t) => {
+test('the administrator’s confirmation of the server clock must give the server’s current date, and records no event unless the clock has jumped', async (t) => {
   const deps = await open(t)
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   t.is((await admin.post('/health/clock', {day: '1/1/2560'})).status, 422)

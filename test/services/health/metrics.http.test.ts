@@ -30,7 +30,7 @@ test('metrics require the metrics token, which gives access to no other page', a
   t.is((await client.get('/accounts', asPrometheus)).status, 303)
 })
 
-quick(test)('a short token is refused without being shown', (t) => {
+quick(test)('a `METRICS_TOKEN` that is too short is rejected, and the error does not reveal its value', (t) => {
   t.throws(() => readConfig({METRICS_TOKEN: 'short'}), {message: /^METRICS_TOKEN="…" is not a secret/})
 })
 

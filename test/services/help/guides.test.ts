@@ -126,7 +126,7 @@ for (const name of guideNames) {
   })
 }
 
-test('every menu entry has a help task, every role has a guide, and task titles are unique', (t) => {
+test('the user guides have instructions for every menu entry and a guide for every role, and their section titles are unique', (t) => {
   for (const guides of langs.map(listHelpGuides)) {
     const tasks = guides.flatMap(({sections}) => sections)
     const entries = modules.flatMap(({nav = []}) => nav.map(({href}) => href))

@@ -11,7 +11,7 @@ import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
 import {readRecordTrail} from '../../support/services/stored-files.ts'
 
-test('views of a personnel file and exports of the register appear in the trail for HR and the Chief of the Provincial Office, views also for the file’s owner, and neither for other readers', async (t) => {
+test('only HR and the Chief of the Provincial Office see who viewed a personnel file or exported the register, except that officials see who viewed their own file', async (t) => {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
@@ -61,8 +61,9 @@ onceOf(test)('some role sees who downloaded the files of each confidential kind 
   const unwatched = [...recordKinds(deps)]
     .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
     .map(([subject]) => subject)
-  // The exceptions: only one person can read an `Export` or a `SentTable`, `Decision` has its own rule, and the other
-  // two have no files.
+  // No role monitors downloads for these record types. An `Export` or an uploaded table (`SentTable`) can be read by
+  // only one person. Downloads for an approval request (`Decision`) are shown to its submitter. `Accused` and
+  // `EthicsBreach` have no files.
   t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
 })
 

@@ -35,7 +35,7 @@ test('an event’s actor is shown by name, and the system and the command line b
   t.is(formatTrailActor('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
 })
 
-test('a recorded value is formatted for reading, or omitted if it cannot be', (t) => {
+test('a value stored in an audit trail event is shown as readable text, or omitted if it has no readable form', (t) => {
   const names = (subject: string, id: string) =>
     subject === 'Unit' && id === '01ARZ3NDEKTSV4RRFFQ69G5FAV' ? 'สำนักงานคลังจังหวัดมุกดาหาร' : null
   const say = (field: string, value: unknown) => describeValue(field, value, 'th', names)

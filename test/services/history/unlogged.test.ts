@@ -74,8 +74,8 @@ const untold: Reasons = {
 }
 
 /**
- * Columns whose initial value need not be in an event, keyed by the reason. Any later change records the previous
- * value.
+ * Columns whose initial value may be missing from the audit trail, grouped by the reason. The initial value is not
+ * lost, because any later change to the column records the old value.
  */
 const untoldAtFirst: Reasons = {
   'is made for many at once, from records that have events of their own':

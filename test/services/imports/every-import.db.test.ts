@@ -284,7 +284,7 @@ for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])
     t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   })
 
-once('an API client gets a remark instead of a question when the table’s title names another period', async (t) => {
+once('when an uploaded table’s title names another period, an API client gets a warning and is not asked to confirm', async (t) => {
   const {client, path, lines} = await samples['leave-totals']!(t)
   const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
   t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))

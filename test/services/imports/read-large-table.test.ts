@@ -23,7 +23,7 @@ async function readPacked(bytes: Uint8Array, maxRows = 1000) {
   return {rows, reading, packed: sheets.some(({packed}) => packed)}
 }
 
-test('reading a large table from packed rows gives the same result as reading it fully unpacked, in any mixture of layouts', async (t) => {
+test('a large table gives the same result whether it is read in its compact form or fully loaded into memory, for any mix of sheet layouts', async (t) => {
   for (const forms of layoutCombinations.slice(0, 20)) {
     const bytes = writeThirdPartyWorkbook(applyTableLayouts({headings, rows: payments(170)}, forms))
     const held = readTable(await parseSheets(bytes), form, options)

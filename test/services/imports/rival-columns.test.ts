@@ -17,7 +17,7 @@ function read(form: TableForm, lines: Cell[][], answers: ImportAnswers = {}) {
 const contracts = ledgerImportForm('contracts') as TableForm
 const payments = ledgerImportForm('payments') as TableForm
 
-test('the amount in an e-GP export is read from the contract’s column, not the whole project’s', (t) => {
+test('in a file from the e-GP procurement system, the amount is read from the contract’s column and not from the project total', (t) => {
   const {columns, values} = read(contracts, [
     [
       'รหัสโครงการ',
@@ -56,7 +56,7 @@ test('if two columns could be the amount, the import asks about only those two, 
   }
 })
 
-test('an answer about a column with the field’s standard heading applies to that file only, and is not saved for the office', (t) => {
+test('the user’s mapping of a column that already has a standard heading applies to that file only, and is not remembered for later imports', (t) => {
   const {open} = read(payments, [
     ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ'],
     ['2/12/2568', 700, 150],

@@ -1,5 +1,6 @@
-// Tests how the year, period or agency named in a title or heading is compared with the import's target, which is what
-// the table was uploaded for.
+// Each table is uploaded for a particular year, period or agency, called the import's target. These tests check what
+// happens when the table's title or headings name a different one, such as six-month results uploaded for the
+// nine-month report.
 import test from 'ava'
 import fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
@@ -83,7 +84,7 @@ const spelling = fc.tuple(fc.nat(10), fc.boolean()).map(
 )
 const targetOf = (months: Months) => ({period: {from: '2026-10-01', to: ends[months][0]}})
 
-test('a title raises a question only if it names a period other than the target, however the period is written', (t) => {
+test('the import asks for confirmation only if the table’s title names a period other than the one being imported, in any notation', (t) => {
   for (const [written, sentFor, spell] of fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
     t.is(
       isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)),
@@ -102,7 +103,7 @@ test('among columns for several periods in any order, the column for the target 
   }
 })
 
-test('a table with an arbitrary title is either read or raises exactly one question', (t) => {
+test('whatever a table’s title says, the import either reads the table or asks the user exactly one question', (t) => {
   const parts = fc.oneof(fc.constantFrom(...spellings(6), 'ปี', 'พ.ศ.', '-', '/', '31/13/2570', 'ครั้งที่'), fc.string())
   for (const words of fc.sample(fc.array(parts, {maxLength: 40}), seeded)) {
     const {values, open} = read([sheetOf([[`รายงาน ${words.join(' ')}`], ...plain])])
@@ -126,13 +127,13 @@ test('a table’s preparation date and the years of cited laws and orders raise 
   t.true(isAsked('ต.ค. 2568 - มิ.ย. 2569', {fiscalYear: 2570}))
 })
 
-test('an agency whose name contains the name of the target is another agency', (t) => {
+test('a title naming an agency whose name merely contains the expected agency’s name is treated as naming a different agency', (t) => {
   const agency = {name: 'สหกรณ์จังหวัด', own: ['สหกรณ์จังหวัด'], others: ['เกษตรและสหกรณ์จังหวัด']}
   t.true(isAsked('สนง.เกษตรและสหกรณ์จังหวัด', {agency}))
   t.false(isAsked('สนง.สหกรณ์จังหวัด', {agency}))
 })
 
-test('periods in the lower row of a heading choose the column', (t) => {
+test('when the second heading row names periods, the column for the period being imported is read', (t) => {
   const rows = [
     ['ตัวชี้วัด', 'ผล'],
     [null, '6 เดือน', '9 เดือน', '12 เดือน'],
@@ -149,13 +150,13 @@ test('among columns for numbered rounds, the column with the target round’s nu
   t.deepEqual(read(withColumns('ผลรอบที่ 1', 'ผลรอบที่ 2', 'ผลรอบที่ 3')).values, ['20'])
 })
 
-test('a sheet for another period waits for an answer while the sheet for the target is read', (t) => {
+test('the sheet for the period being imported is read, and a sheet for another period is held back until the user decides on it', (t) => {
   const sheets = [sheetOf(plain, '6 เดือน'), sheetOf([plain[0]!, ['การเบิกจ่าย', 95]], '9 เดือน')]
   t.like(read(sheets), {values: ['95'], open: [{id: 'target:6 เดือน:1'}]})
   t.like(read(sheets, nineMonths, {'target:6 เดือน:1': 'unread'}), {values: ['95'], open: {length: 0}})
 })
 
-test('the name of a file raises a question unless the table itself names the target', (t) => {
+test('a file name that mentions another period needs confirmation, unless the table itself names the period being imported', (t) => {
   const questions = (sheets: Sheet[], name: string) => read(sheets, nineMonths, {}, name).open.length
   t.is(questions([sheetOf(plain)], 'ผล_รอบ_6_เดือน.xlsx'), 1)
   t.is(questions([sheetOf([['ปีงบประมาณ 2570'], ...plain])], 'ผลรอบ 6 เดือน.xlsx'), 1)
@@ -175,7 +176,7 @@ test('a column with the same year in every row raises a question if that year is
   t.deepEqual([questions(2569), questions(2570)], [1, 0])
 })
 
-test('a monthly table raises a question for a half-year, but not for cumulative results', (t) => {
+test('a table titled with one month needs confirmation when imported as half-year totals, but not as cumulative results up to that month', (t) => {
   const halfYear = {period: {from: '2026-10-01', to: '2027-03-31'}}
   t.true(isAsked('ประจำเดือนมีนาคม 2570', halfYear))
   t.false(isAsked('ประจำเดือนตุลาคม 2569 - มีนาคม 2570', halfYear))
@@ -192,12 +193,12 @@ test('an import for an audit expects the year that the auditor named, or else th
 
 const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}
 
-test('a saved column choice for another period is overridden by the column for the target period', (t) => {
+test('the column for the period being imported is read, even if the user chose another period’s column in an earlier import', (t) => {
   for (const answers of [april, {...april, ...unattendedImportAnswers}])
     t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, answers).values, ['20'])
 })
 
-test('a saved column choice for another period raises a question, and the answer applies to that file only', (t) => {
+test('a column choice remembered from another period needs confirmation, which applies to the current file only', (t) => {
   const sheets = withColumns('ทำได้ 6 เดือน')
   const [question] = read(sheets, nineMonths, april).open
   t.like(question, {asks: {key: 'table.ask.otherHeading'}, lasting: undefined})
@@ -206,7 +207,7 @@ test('a saved column choice for another period raises a question, and the answer
   t.like(ofProgram, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
 })
 
-test('a saved column choice raises a question again if another heading differs from it only by a number', (t) => {
+test('a remembered column choice must be confirmed again if another heading differs from that column’s heading only by a number', (t) => {
   const answers = {'column:results:ทำได้1': 'value'}
   t.is(read(withColumns('ทำได้ 1', 'ทำได้ 2'), nineMonths, answers).open.length, 2)
   t.deepEqual(read(withColumns('ทำได้ 1', 'เป้า'), nineMonths, answers).values, ['10'])

@@ -45,7 +45,7 @@ test('a job does not run before its scheduled time, and a job without a runner s
   t.deepEqual(await runJobs(later(deps, 61)), [{id, kind}])
 })
 
-test('jobs with the same slot are merged into one at the earlier time, and another can be queued once that job runs', async (t) => {
+test('jobs queued with the same `slot` key are merged into one at the earlier time, and the key can be reused once that job starts', async (t) => {
   const seen: string[] = []
   const deps = await withRunner(t, async (p, {id}) => {
     seen.push(id)

@@ -54,13 +54,13 @@ test('texts sort in Thai order, numbers by size, and rows without a value come l
   t.deepEqual(idsOf(sortRows(rows, level, false)), [2, 1, 0])
 })
 
-test('dates are counted by fiscal year', (t) => {
+test('grouping a list by a date column counts its rows per fiscal year', (t) => {
   const rows = ['2027-09-30', '2027-10-01', '2028-03-01'].map((day, id) => person(id, {retiresOn: day}))
   const counts = countRows(rows, [retiresOn], []).groups.map(({key, count}) => `${key}: ${count}`)
   t.deepEqual(counts, ['2570: 1', '2571: 2'])
 })
 
-test('changing a hidden value changes neither the order nor the counts nor the sums', (t) => {
+test('a value that the user may not see has no effect on a list’s sort order, group counts or sums', (t) => {
   fc.assert(
     fc.property(people, fc.boolean(), (rows, isDescending) => {
       const changed = rows.map((row) => (row.isOpen ? row : {...row, pay: 1200 - row.pay}))
@@ -70,7 +70,7 @@ test('changing a hidden value changes neither the order nor the counts nor the s
   )
 })
 
-test('every count selects exactly the rows that it counts, and the counts add up to the list', async (t) => {
+test('filtering a list by a group returns exactly the rows counted in that group, and the groups together cover the whole list', async (t) => {
   const twoColumns = fc.shuffledSubarray(columns, {minLength: 2, maxLength: 2})
   await fc.assert(
     fc.asyncProperty(people, twoColumns, async (rows, [first = unit, second = level]) => {

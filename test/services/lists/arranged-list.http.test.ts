@@ -35,7 +35,7 @@ test('a heading sorts the list, a second click reverses it, and the export keeps
   t.regex((await downloadWorkbookAsCsv(auditor.client, descending.export.href)).text, /เงินยืม.*\n.*ค่าเช่า.*\n.*ขาดใบเสร็จ/)
 })
 
-test('counts by two columns show the money owed, link to their rows and are exported', async (t) => {
+test('findings grouped by two columns show each group’s money owed, link to the group’s rows, and can be exported', async (t) => {
   const {auditor} = await threeFindings(t)
   const address = `${list}?origin=others&countBy=severity,dueOn`
   const page = await readPageJson(auditor, address)

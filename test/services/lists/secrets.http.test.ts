@@ -18,7 +18,10 @@ import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 type Link = {href: string}
 type Count = {label: string; count: number}
 
-/** Asks for every sort and every count of a list. Returns the distinct totals, and all answers as one text. */
+/**
+ * Requests a list in every sort order and every grouping that it offers. Returns the distinct row totals, and all
+ * response bodies joined into one string.
+ */
 async function readArrangements(client: Client, path: string) {
   const {menus} = (await client.getJson(path)).json().arrangement
   const totals = new Set<number>()
@@ -96,7 +99,7 @@ test('sorted lists and counts include only the complaints and cases that the rea
   t.true(hiddenCount > 0)
 })
 
-test('a matter that was handed over is neither sorted by its hidden title nor counted under its topic', async (t) => {
+test('for a petition handed over to HR, sorting does not reveal its hidden title and grouping does not reveal its topic', async (t) => {
   const {officer, matter} = await centreOffice(t)
   await matter({title: 'ขอถนน', topic: 'หนี้สิน'})
   await (await matter({title: 'คนเรียกเงิน', topic: 'หนี้สิน'})).put({state: 'handed-over'})

@@ -117,7 +117,7 @@ test('retry delays grow while the mail server is down, and all emails are sent o
   t.is((await smtp.deliver()).length, 13)
 })
 
-test('an undelivered email fails after five days and loses its content two weeks later, and its row is eventually deleted unless it belongs to a record', async (t) => {
+test('an undelivered email fails after five days and its content is erased two weeks later, but its delivery status is kept if it concerns a record', async (t) => {
   const {deps, smtp, queue, fates, pieces} = await office(t)
   smtp.mode = 'down'
   await queue({}, {about: undefined as never})

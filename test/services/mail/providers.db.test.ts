@@ -131,7 +131,8 @@ async function officeWithOauth(t: ExecutionContext, refreshToken: string | null 
     authMethods: ['XOAUTH2'],
     onAuth({username, accessToken}, _session, done) {
       if (username === user && accessToken === provider.valid) done(null, {user})
-      // Google answers with a challenge first, Microsoft refuses at once.
+      // Imitates how each provider rejects an invalid OAuth token: Google first sends an authentication challenge, and
+      // Microsoft returns an error immediately.
       else if (refreshToken) done(null, {data: {status: '401'}})
       else done(smtpErrorResponse(535, '5.7.3 Authentication unsuccessful'))
     },

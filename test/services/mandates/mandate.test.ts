@@ -17,7 +17,7 @@ test('a delegation order is upcoming before its start date, in force on its star
   t.deepEqual(states, ['coming', 'in-force', 'in-force', 'over'])
 })
 
-test('an unconfirmed delegation order is not in force, and an order that was ended early counts as ended within its period', (t) => {
+test('an unconfirmed delegation order is not in force, and one that was ended early has the status ended even before its original end date', (t) => {
   t.is(mandateState({...order, awaitsSecond: 1}, '2027-01-15'), 'waiting')
   t.is(mandateState({...order, awaitsSecond: 1, confirmedAt: '2027-01-01T00:00:00.000Z'}, '2027-01-15'), 'in-force')
   t.is(mandateState({...order, endedOn: '2027-01-12'}, '2027-01-15'), 'ended')

@@ -106,7 +106,7 @@ test('the reminder for a deadline after an office holiday is sent on the last wo
   t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 25 ม.ค./)
 })
 
-test('a task count triggers a notification when it grows or a new item replaces an old one, but not when it falls', async (t) => {
+test('a task that stands for several items sends a notification when their number grows or a new item replaces an old one, but not when the number falls', async (t) => {
   const {work, changed} = await desk(t)
   const sent = []
   for (const [count, latest] of [
@@ -215,7 +215,7 @@ test('members are notified of a meeting when its notice is sent, and again when 
   )
 })
 
-test('a docket’s case officer is notified without any details, and the accused and the administrator are not notified', async (t) => {
+test('a disciplinary case’s officer is notified without any details, and the accused and the administrator are not notified', async (t) => {
   const {deps, docket, officer, accused, colleague} = await docketOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const {soon, morning} = await withNotices(t, deps)

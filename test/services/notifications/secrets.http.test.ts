@@ -11,7 +11,7 @@ import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
 
-test('the administrator does not see failed emails about a docket that is sent for signature and to the committee', async (t) => {
+test('the administrator does not see failed emails about a disciplinary case that is sent for signature and then to the committee', async (t) => {
   const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const docket = await reported()

@@ -30,7 +30,8 @@ once('a receipt code is recognised when it is typed with the Thai keyboard layou
   const {deps, nobody, send, follow} = await centreWithPortal(t)
   const {reference} = await send()
   const typings = {
-    // The variants: no modifier, Shift for the letters, Caps Lock, the number pad, and Latin letters with Thai digits.
+    // The same receipt code as typed on a Thai keyboard in five ways: with no modifier key, with Shift for the letters,
+    // with Caps Lock, with the number pad, and as Latin letters with Thai digits.
     '2345-6789-ABCD-EFGH-JKMN': [
       '/-ภถขุึคตขฟิแกขำดเ้ข่าทื',
       '/-ภถ ุึคต ฤฺฉฏ ฎโฌ็ ๋ษ?์',

@@ -26,7 +26,7 @@ test('a manual register entry can be corrected, and withdrawing it frees its num
   t.is((await hr.post(`${path}/late-entries`, {...right, number: '1'})).status, 303)
 })
 
-test('a number that belongs to a record cannot be corrected in the register', async (t) => {
+test('a document number that was issued for a record, such as an order, cannot be corrected directly in the number register', async (t) => {
   const {deps, hr, path} = await withEntry(t)
   await deps.db.updateTable('registerNumber').set({subject: 'Order'}).execute()
   for (const number of ['1', '2', 'x']) t.is((await hr.post(`${path}/entries/${number}`, right)).status, 404)

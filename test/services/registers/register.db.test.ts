@@ -80,7 +80,7 @@ test('the error for a used number does not name its document if the user may not
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
 
-test('another issuer’s document number is recorded as written, and only once per issuer and year', async (t) => {
+test('a document number from an outside authority is stored as written, and cannot be repeated for that authority and year', async (t) => {
   const {deps, provinceId, hr} = await house(t)
   const from = {provinceId, issuer: 'กรมการปกครอง', year: 2570, number: '12/1'}
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}

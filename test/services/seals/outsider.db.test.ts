@@ -1,4 +1,5 @@
-// `bin/verify-trail.mjs` shares no code with Mukda, so these tests check that both parse seals identically.
+// A seal is a signed checkpoint of the audit trail. The standalone verifier `bin/verify-trail.mjs` shares no code with
+// Mukda, so these tests check that both programs parse a seal's text identically.
 import {spawnSync} from 'node:child_process'
 import {hash} from 'node:crypto'
 import {writeFileSync} from 'node:fs'
@@ -41,7 +42,7 @@ const changes: ((text: string) => string)[] = [
 ]
 
 once(
-  'the verification page and the standalone verifier parse the same seal, however it was emailed, typed or saved',
+  'the verification page and the standalone verifier read an audit trail seal identically, however its text was emailed, typed or saved',
   (t) => {
     const property = fc.property(
       fc.integer({min: 1, max: 99_999}).map(sealNumber),

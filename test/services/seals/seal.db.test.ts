@@ -34,7 +34,7 @@ const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
 const earlyId = '01AAAAAAAAAAAAAAAAAAAAAAAA'
 const early = {id: earlyId, at: '2016-01-01T00:00:00.000Z', payloadHash: null}
 
-onBoth(test)('concurrent sealing produces one valid chain, and the database refuses to delete seals', async (t) => {
+onBoth(test)('sealing the audit trail concurrently produces one valid chain of signed checkpoints, which the database refuses to delete', async (t) => {
   const deps = await testDeps(t, {modules: []})
   t.like(await sealTrail(deps), {number: 1, events: 0})
   await recordTestEvents(deps, 2100)
@@ -138,7 +138,7 @@ once('verification reports a seal that is altered, missing or has corrupted Merk
 })
 
 onBoth(test)(
-  'an event that commits after its id range was sealed is not reported as forged, and gets its own seal',
+  'an audit trail event that commits after later events were sealed is not reported as forged, and is covered by an additional seal',
   async (t) => {
     const {deps, events, against} = await createSealedTrail(t)
     const event = {...events[0]!, ...early}
@@ -182,7 +182,7 @@ onBoth(test)('verification reports an inserted event whose id sorts before all o
   t.true((await problems()).includes(`inserted ${id}`))
 })
 
-test('a legitimate payload disposal passes verification, and a forged disposal is reported both before and after sealing', async (t) => {
+test('authorised erasure of an event’s data passes audit trail verification, and a forged erasure is reported both before and after sealing', async (t) => {
   const {deps, events, ids, problems} = await createSealedTrail(t)
   await transact(deps, await consoleCaller(deps), (tx) => wipeEventPayloads(tx, ids.slice(0, 2)))
   t.deepEqual(await problems(), [])
@@ -206,7 +206,7 @@ onBoth(test)('seals still verify after a backup of either database engine is res
   t.like(await verifyTrail({...deps, db}, {against}), {ok: true, sealedEvents: 15})
 })
 
-test('after the keys are lost, earlier seals verify once an event made with the new keys retires the old signing keys', async (t) => {
+test('after lost keys are replaced, older audit trail seals pass verification once the key change is recorded with the new keys', async (t) => {
   const {deps, problems} = await createSealedTrail(t)
   const renewed = {...deps, keys: keysOf(randomBytes(32))}
   const caller = await consoleCaller(deps)
@@ -226,7 +226,7 @@ test('no seal is created while a restore is in progress', async (t) => {
   t.is(await newestSeal(deps.db), undefined)
 })
 
-test('a document always cites the first seal that covers it, even after later seals', async (t) => {
+test('a document always cites the first audit trail seal that covers it, even after newer seals are created', async (t) => {
   const {deps} = await createSealedTrail(t)
   const paperId = newId()
   await recordTestEvents(deps, 1)

@@ -24,7 +24,7 @@ async function office(t: ExecutionContext) {
   return {deps, smtp, as, night, governor: await as({roles: ['governor']})}
 }
 
-test('the Chief of the Provincial Office records a seal recipient named by the governor, who gets one seal a day and is notified on removal', async (t) => {
+test('a recipient named by the governor and entered by the Chief of the Provincial Office is emailed the audit trail’s seal daily, and is notified on removal', async (t) => {
   const {smtp, as, night, governor} = await office(t)
   const chief = await as({roles: ['head-of-office']})
   const admin = await as({roles: ['administrator']})

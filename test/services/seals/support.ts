@@ -22,8 +22,8 @@ export async function dropTrailTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
 }
 
 /**
- * Creates a trail with three seals of five events each. `against` is the last seal, as an external recipient would hold
- * it.
+ * Creates an audit trail with three seals (signed checkpoints) that cover five events each. The returned `against`
+ * identifies the last seal, and stands for the copy that someone outside the office keeps for verification.
  */
 export async function createSealedTrail(t: ExecutionContext) {
   const deps = await testDeps(t, {modules: []})

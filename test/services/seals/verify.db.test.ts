@@ -74,7 +74,7 @@ test('an event whose timestamp is unreadable or later than its creation is repor
   ])
 })
 
-test('an event under a simulated future date gets the real time, and an event under a past date keeps that date', async (t) => {
+test('an event is timestamped with the real time if the simulated clock is in the future, and with the simulated time if that is in the past', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])

@@ -13,7 +13,7 @@ const entry = fc.record({
   lists: fc.array(fc.integer({min: 0, max: 3}), {minLength: 3, maxLength: 3}),
 })
 
-test('search batches contain exactly the buckets in the date range that all trigrams share, newest first and without splitting a day', (t) => {
+test('the search index returns exactly the record groups in the date range that match every trigram, newest first, and never splits a day across batches', (t) => {
   fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
       // Each trigram has three index rows, numbered 0 to 2. The number 3 marks an entry without that trigram.

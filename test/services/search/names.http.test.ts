@@ -24,7 +24,7 @@ test('a unit is found by its name and its abbreviation, and an abbreviation also
   t.deepEqual(await searchResultUrls(auditor.client, 'คลจ', {kind: 'people'}), [`/personnel/officials/${head}`])
 })
 
-test('a name with one wrong letter is offered as similar, only to those who may read its file', async (t) => {
+test('searching for a name with one wrong letter suggests the similar official, but only to users who may read that personnel file', async (t) => {
   const {deps, id, staff} = await auditOffice(t)
   const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
   const clerk = (await staff('agency-hr-clerk', 'เจ้าหน้าที่', {unitId: id(health)})).client

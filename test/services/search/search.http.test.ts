@@ -114,7 +114,7 @@ test('results are ordered newest first across pages and can be limited to a date
   )
 })
 
-test('a matter is found by its number but never by its petitioner, and redacted text is removed from the index', async (t) => {
+test('a petition is found by its number but never by the petitioner’s name, and redacted text is removed from the search index', async (t) => {
   const {deps, head, officer, contact, matter} = await centreOffice(t)
   const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
   await runSearchIndexJob(deps)

@@ -10,7 +10,7 @@ import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 quick(test)(
-  'record-keeping begins in the month of the first record, unless that record is more than a year older than the next',
+  'the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record',
   (t) => {
     t.is(inferRecordsStart([]), null)
     t.is(inferRecordsStart(['2026-11-20']), '2026-11-01')

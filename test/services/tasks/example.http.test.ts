@@ -109,7 +109,7 @@ onceOf(test)(
 )
 
 onceOf(test)(
-  'the notification keys of counts, single tasks and deadlines are unchanged from released versions',
+  'the keys that identify already notified tasks and deadlines are the same as in released versions',
   async (t) => {
     const {deps, people} = await exampleAccounts(t)
     const chief = people.find(({name}) => name === 'chief-auditor')

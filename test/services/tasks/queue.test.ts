@@ -3,7 +3,7 @@ import {buildTaskQueue, countTask} from '#services/tasks'
 
 const item = (id: number) => ({about: {key: 'about', values: {id}}, form: `/links/${id}`})
 
-test('a record included in two task counts gets one queue row, under the more urgent count', (t) => {
+test('a record that belongs to two task groups, such as reminded and overdue, appears once in the work queue under the more urgent group', (t) => {
   const queue = buildTaskQueue(
     [
       ...countTask('reminded', 2, '/links', {items: [item(1), item(2)]}),

@@ -11,7 +11,10 @@ import {clientForAccountId} from '../../support/people.ts'
 /** The smallest page size of any list. */
 const firstPage = 20
 
-/** Why the page at a task's link does not show that task, or null. */
+/**
+ * Checks the page that a task links to. Returns null if the page shows the task, and otherwise a description of the
+ * mismatch.
+ */
 function faultOf({label, href, count, about}: Task, html: string): string | null {
   const page = unescapeTemplateHtml(html)
   const main = page.slice(page.indexOf('<main'))

@@ -33,8 +33,9 @@ export type RuleResultItem = {
 }
 
 /**
- * Returns the post whose holder can see a duty's rule results, because no single user sees them all. Unless the duty
- * names a reader, this is the chief auditor for audit rules and HR for the rest.
+ * Returns the staff position whose user can see the compliance results for a duty. No single user sees the results of
+ * all rules. The position is the duty's `reader` if set, and otherwise the chief auditor for audit rules and HR for all
+ * other rules.
  */
 export const findDutyReader = ({rule, reader}: Duty): Post =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')

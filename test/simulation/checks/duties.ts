@@ -1,5 +1,5 @@
-// Checks that exactly the neglected duties are breaches and were forecast, that the audit trail verifies, and that no
-// request or job failed.
+// Checks that Mukda reports a rule breach for exactly those deadlines that the simulated office missed, and that it
+// warned of them in advance. Also checks that the audit trail passes verification and that no request or job failed.
 import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {expandFollowUpRounds, isDutyBreached} from '../model/law.ts'
@@ -10,8 +10,9 @@ import {type CompareValues, defineCheck, findDutyReader, type RuleResultItem} fr
 const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findDutyReader))
 
 /**
- * Groups the model's duties by rule, optionally for one reader. One rule can apply to the records of two readers, such
- * as HR's complaints and the centre's matters.
+ * Groups the simulation's expected duties by compliance rule, optionally keeping only those that one staff position can
+ * see. The filter is needed because one rule can cover records of different users, such as HR's complaints and the
+ * Damrongtham centre's petitions.
  */
 const dutiesByRule = ({model, today}: Office, reader?: Post) =>
   Map.groupBy(

@@ -25,7 +25,8 @@ export const formerPostsCheck = defineCheck({
         const client = await office.client(person)
         const pages = model.pagesOfPost.filter((page) => page.post === post)
         for (const [at, {href}] of pages.entries()) {
-          // Each page is tried once. The post's first page and the pages of open matters are tried every time.
+          // Most pages are requested only once for each former office holder. The first page listed for the position,
+          // and the pages of unfinished work, are requested at every check.
           const key = `${name} ${stays.length} ${href}`
           const isCurrent = at === 0 || model.matters.has(href)
           if (tried.has(key) && !isCurrent) continue

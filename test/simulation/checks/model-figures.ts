@@ -1,4 +1,5 @@
-// Checks that each figure registered by a story is the same in Mukda as in the simulation's model.
+// Each simulation scenario can register figures, such as report totals. Checks that Mukda shows the value that the
+// simulation calculated independently for each figure.
 import {createRecheckSchedule, defineCheck} from './check.ts'
 
 export const modelFiguresCheck = defineCheck({

@@ -5,8 +5,9 @@ import type {Duty, OfficeModel} from './records.ts'
 export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayInFiscalYear(year, '09-30')})
 
 /**
- * Builds a yearly duty that is due twelve months after it was last performed in the previous fiscal year, or else at
- * the end of `year`. Performing it after its year has ended does not move the deadline.
+ * Builds a yearly duty for the fiscal year `year`. `previousActs` has the dates on which the previous year's duty was
+ * performed. The deadline is twelve months after the last such date within the previous fiscal year. If there is no
+ * such date, the deadline is the end of `year`.
  */
 export function anniversaryDuty(rule: string, year: number, previousActs: Day[]): Duty {
   const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)

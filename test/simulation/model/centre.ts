@@ -4,7 +4,10 @@ import type {Duty} from './records.ts'
 
 export type CentreMatterStatus = 'working' | 'reported' | 'closed' | 'joined' | 'with HR'
 
-/** What happened to one matter, in the order of the true dates. The first event is its receipt. */
+/**
+ * The status changes of one petition, ordered by when they happened and not by when they were entered. The first event
+ * is the petition's receipt.
+ */
 export type MatterEvents = {day: Day; status: CentreMatterStatus}[]
 
 const isOpen = (status: CentreMatterStatus | undefined) => status === 'working' || status === 'reported'

@@ -28,7 +28,10 @@ export const controlDuties = {
  */
 export type Weakness = {risk: string; agency: Agency; foundIn: number; resolvedIn?: number}
 
-/** Counts the rows of the province's ปค.5, from all weaknesses of the agencies that sent their forms. */
+/**
+ * Counts the rows expected in the province's internal control assessment report (form ปค.5) for a year. `weaknesses`
+ * has all weaknesses of the agencies that submitted their own reports.
+ */
 export function countWeaknesses(weaknesses: Weakness[], year: number) {
   const rows = weaknesses.filter(({foundIn, resolvedIn = year}) => foundIn <= year && year <= resolvedIn)
   const resolved = rows.filter(({resolvedIn}) => resolvedIn === year).length

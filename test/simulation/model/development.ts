@@ -39,8 +39,9 @@ export function calculateDevelopmentReport({people, employees}: OfficeModel, {ye
 }
 
 /**
- * Counts the appraised people on whom a year's development plan is based: those appraised last year who still served on
- * 1 October. If last year has no appraisals, counts those of the plan's own year.
+ * Counts the people whose performance appraisals feed a year's staff development plan. These are the people who were
+ * appraised in the previous year and were still in service on 1 October. If the previous year has no appraisals, counts
+ * the people appraised in `year`.
  */
 export function countAppraisedForPlan({appraised}: OfficeModel, year: number): number {
   const lastYear = appraised.get(year - 1)

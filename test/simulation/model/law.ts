@@ -92,8 +92,9 @@ export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today
   hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /**
- * Returns the duty plus one further follow-up duty for each missed follow-up of a finding. A late follow-up fulfils the
- * round that is running on its date.
+ * Expands the duty to follow up an audit finding, which recurs at a fixed interval. Returns `first`, plus the next
+ * interval's duty for each deadline that was missed. A late follow-up fulfils the duty of the interval in which it
+ * happens. Any other kind of duty is returned alone.
  */
 export function expandFollowUpRounds(first: Duty, today: Day): Duty[] {
   if (first.rule !== followUpRule || !isDutyBreached(first, today)) return [first]

@@ -1,4 +1,5 @@
-// The deadlines of the anti-corruption duties, and the figures that the office publishes for ITA.
+// The deadlines of the anti-corruption duties, and the figures that the office publishes for the Integrity and
+// Transparency Assessment (ITA).
 import {addDays, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
 import {type Complaint, type Duty, type Order, posts} from './records.ts'
 
@@ -13,7 +14,8 @@ export const giftPolicyDuty = (year: number): Duty => ({
 })
 
 /**
- * Builds the duty to notify the NACC of a change in a designated position. Section 107 of the NACC Act allows 30 days.
+ * Builds the duty to notify the National Anti-Corruption Commission (NACC) when someone takes or leaves a position that
+ * requires an asset declaration. Section 107 of the NACC Act allows 30 days.
  */
 export const postChangeDuty = ({orderedOn}: Order): Duty => ({
   rule: 'anti-corruption/post-change-notified',
@@ -51,7 +53,8 @@ export function countStaffTransfers(orders: Order[], kind: 'move-in' | 'move-out
 }
 
 /**
- * Counts the retirements in a fiscal year. Only the first Chief of the Provincial Office reaches sixty. That happens in
- * 2570, with or without an order.
+ * Returns the expected number of retirements in a fiscal year. Only one simulated person reaches the retirement age of
+ * sixty: the first Chief of the Provincial Office, in 2570. That retirement counts whether or not a retirement order
+ * was entered.
  */
 export const countRetirements = (year: number): number => (year === 2570 ? 1 : 0)

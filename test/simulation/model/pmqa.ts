@@ -36,7 +36,10 @@ export function expectedPmqaScore({
   return assessorScore ?? typedScore ?? computed
 }
 
-/** Returns the outcomes of the rules about a complete assessment that was submitted. */
+/**
+ * Returns the outcome that each PMQA compliance rule should have, assuming that the assessment is complete and was
+ * submitted.
+ */
 export function expectedPmqaOutcomes(assessment: ModelPmqaAssessment) {
   const score = expectedPmqaScore(assessment)
   const isComputed = assessment.isListConfirmed && !assessment.typedScore && !assessment.assessorScore

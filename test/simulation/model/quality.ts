@@ -4,7 +4,7 @@ import type {Duty} from './records.ts'
 
 export type Recommendation = {
   href: string
-  /** Each recommendation has a different text. */
+  /** The recommendation's wording. It is unique, so the simulation can use it to find the recommendation in a list. */
   text: string
   isExternal: boolean
   madeOn: Day

@@ -71,7 +71,10 @@ export const isServingOn = ({stays}: Person, day: Day): boolean =>
 export const isServingSince = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !leftOn)
 
-/** A government employee (พนักงานราชการ), who has neither a post of the simulation nor an account. */
+/**
+ * A government employee (พนักงานราชการ), who works on a fixed-term contract. Unlike a `Person`, an employee holds none
+ * of the positions in `posts` and has no user account.
+ */
 export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leaves'> & {
   agency: Agency
   /** The first day without a contract. */
@@ -79,7 +82,7 @@ export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leave
   contracts: {from: Day; to: Day}[]
   payGroup: 'services' | 'administration'
   firstWage: number
-  /** The percentage of each yearly rise, in hundredths. */
+  /** The rate of each yearly wage increase, in hundredths of a percent: 350 means 3.5 %. */
   rates: number[]
 }
 
@@ -93,7 +96,10 @@ export type FiledDocument = {
   href: string
   reader: Post
   says: string[]
-  /** People who had left when the document was issued, except those whose earlier work it describes. */
+  /**
+   * The people whose names must not appear in the document, because they had left the office before it was issued.
+   * Former staff whose earlier work the document describes are not on this list.
+   */
   mustNotName: Person[]
   /** The document's text when it was first read. */
   text: string
@@ -105,15 +111,24 @@ export type UnfinishedWork = {title: string; list?: string; owners(): Post[]}
 export type Duty = {
   rule: string
   dueOn: Day
-  /** The first day of the period, if the duty is known earlier. Until then the duty is only in the forecast. */
+  /**
+   * The date on which the duty begins, if the duty is known in advance. Before this date, Mukda should show the duty
+   * only in its forecast of upcoming deadlines.
+   */
   startsOn?: Day
   doneOn?: Day
-  /** The rule has a limit besides `dueOn`, such as an hour or an earlier step, and that limit was missed. */
+  /**
+   * Whether the rule is breached even if `dueOn` was met, because another of its time limits was missed. Examples are a
+   * limit in hours and the deadline of an earlier step.
+   */
   hasMissedOtherLimit?: boolean
   /** The post whose holder can see the rule's results. */
   reader?: Post
   wasForecast?: true
-  /** The duty may arise and fall due between two monthly forecasts. */
+  /**
+   * Set if the duty can arise and fall due between two monthly checks, so that it need not have appeared in the
+   * forecast of upcoming deadlines.
+   */
   isTooShortToForecast?: true
 }
 

@@ -1,4 +1,5 @@
-// A half-year's appraisal: everybody gets a form, one is scored on screen, and the others come from paper.
+// Simulates a half-year's performance appraisal. Every official gets an appraisal form. One form is scored on screen,
+// and the other scores are imported as if from paper forms.
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {appraisalIndicatorInput, uniformLevelsInput} from '../../support/performance/appraisals.ts'
 import type {Dice} from '../dice.ts'

@@ -63,7 +63,8 @@ export const auditorDutiesStory = (post: 'chiefAuditor' | 'auditor'): Story =>
     await recordTraining(office, founder, firstYear - 1, trainingGoalHours)
     let previous = {auditor: founder, year: firstYear - 1, day: office.today}
     for (let year = firstYear; ; year++) {
-      // Whoever holds the post after February's transfers is in the unit on both deadlines.
+      // Wait until February's transfers are over. The auditor in office on 1 March is still in the audit unit at the
+      // deadlines for the ethics acknowledgement and for training.
       yield dayInFiscalYear(year, '03-01')
       const auditor = model.holder(post)
       const previousActs = previous.auditor === auditor && previous.year === year - 1 ? [previous.day] : []

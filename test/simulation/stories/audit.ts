@@ -17,7 +17,7 @@ import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
 type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
 type Finding = {id: string; baht: number; dueOn: Day}
 
-/** Takes the step that the engagement's page offers. */
+/** Moves the audit engagement to its next status, using the action that the engagement's page offers. */
 async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
   const {gate} = await office.read('chiefAuditor', path)
   assert(gate.go && gate.blocks.length === 0, `${gate.title}: ${JSON.stringify(gate.blocks)}`)

@@ -99,7 +99,8 @@ export async function* referToAgency(centre: CentreStoryContext): StorySteps {
 }
 
 /**
- * Simulates merging two matters, which may be separated again. The leading matter's closing is entered a month late.
+ * Simulates merging one petition into another, and sometimes separating them again. The closing of the main petition is
+ * entered a month late.
  */
 export async function* joinTwoMatters(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
@@ -129,7 +130,10 @@ export async function* joinTwoMatters(centre: CentreStoryContext): StorySteps {
   await leading.close()
 }
 
-/** Simulates handing a matter to HR, which finds that it is about a service and returns it to the centre. */
+/**
+ * Simulates handing a petition to HR as a complaint against an official. HR finds that the petition concerns a public
+ * service, and returns it to the Damrongtham centre.
+ */
 export async function* handOverToHr(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const complaint: Complaint = {category: 'duty', receivedOn: office.today}

@@ -17,7 +17,10 @@ const arrivals: Record<string, (centre: CentreStoryContext) => StorySteps> = {
 
 const findMonthEnd = (from: Day) => addDays(addMonths(from, 1), -1)
 
-/** Sends a report, whose figures must never change afterwards. Returns its closing balance. */
+/**
+ * Sends the centre's report for a period, and expects its figures never to change afterwards. Returns the number of
+ * petitions still open at the end of the period.
+ */
 async function sendReport(
   {office, register}: CentreStoryContext,
   query: string,

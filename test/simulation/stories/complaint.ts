@@ -9,7 +9,7 @@ import {modelDuties} from '../model/law.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
-/** Records a step in a docket, and has it signed if it requires a signature. */
+/** Records a procedural step in a complaint's case file, and has the step signed if it requires a signature. */
 export async function takeDocketStep(office: Office, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm

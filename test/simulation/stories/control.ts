@@ -23,7 +23,10 @@ const improvementFields = (risk: string, year: number) => ({
   dueOn: formatTypedDay(dayInFiscalYear(year + 1, '06-30')),
 })
 
-/** Copies the earlier rows, reports on each open weakness, and removes the rows that were resolved before. */
+/**
+ * Copies the rows of an agency's previous internal control assessment into the new assessment. Reports progress on each
+ * unresolved weakness, and removes weaknesses that were resolved in earlier years.
+ */
 async function followUp(office: Office, dice: Dice, {agency, href, year}: Assessment, weaknesses: Weakness[]) {
   const head = office.model.headOf(agency)
   const open = weaknesses.filter((each) => office.model.successorOf(each.agency) === agency && !each.resolvedIn)

@@ -1,4 +1,5 @@
-// Three officials' royal decorations over the years: the import, each year's signed list, and the gazette after 30 September.
+// Simulates three officials' royal decorations over the years: importing the decorations that they hold, signing each
+// year's nomination list, and recording the awards that the Royal Gazette announces after 30 September.
 import assert from 'node:assert/strict'
 import {decorationNames} from '#modules/personnel'
 import type {Dice} from '../dice.ts'
@@ -14,7 +15,10 @@ const root = '/duties/decorations'
 const listPath = (year: number, view: string) => `${root}?year=${year}&view=${view}`
 const rowId = ({officialId}: Person) => `${officialId}-order`
 
-/** Reads the abbreviation of each person's class in a view of the list, or null for a person who is not in that view. */
+/**
+ * Reads one view of the decoration nomination list. Returns each person's abbreviated decoration class, or null for a
+ * person whom that view does not show.
+ */
 async function readClasses(office: Office, year: number, view: string, people: Person[]) {
   const rows = await office.items<Row>('officer', listPath(year, view))
   return people.map(

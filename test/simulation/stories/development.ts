@@ -1,4 +1,5 @@
-// A year of staff development: the approved plan, individual plans, two courses, and the report that is read again for years.
+// Simulates a year of staff development: the office's approved plan, individual plans, two courses and the yearly
+// report. The report's figures are checked again in later years.
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Dice} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'

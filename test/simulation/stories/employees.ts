@@ -181,7 +181,8 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   yield workDayAfter(office.today, dice.chance(0.2) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes'})
-  // The best rate stays within the budget of four percent after rounding.
+  // Choose the increase for the top rating, in hundredths of a percent. At most 3.9 % stays within the 4 % budget even
+  // after wages are rounded up.
   const best = dice.between(300, 390)
   const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({
     grade,

@@ -89,7 +89,7 @@ async function* meet(office: Office, committee: Committee): StorySteps<string> {
   return item
 }
 
-/** Records a meeting from its minutes. Returns the address of its only item. */
+/** Enters a past meeting from its paper minutes. Returns the URL of the meeting's only agenda item. */
 async function* recordMeeting(office: Office, committee: Committee): StorySteps<string> {
   yield workDayAfter(office.today)
   const meeting = await office.recordPaper('secretary', '/meetings/from-paper', 'governor', {

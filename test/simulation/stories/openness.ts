@@ -1,4 +1,5 @@
-// The year of ITA: the governor declares the No Gift Policy, and HR imports the reworded list and publishes its items.
+// Simulates a year of the Integrity and Transparency Assessment (ITA). The governor declares the No Gift Policy. HR
+// imports that year's list of required disclosures, whose titles change every year, and publishes the disclosures.
 import assert from 'node:assert/strict'
 import {scan} from '../../support/audit/audit-paper.ts'
 import {complaintInput} from '../../support/integrity/complaints.ts'
@@ -54,7 +55,10 @@ async function declarePolicy(office: Office, year: number) {
   office.note('No Gift Policy')
 }
 
-/** Imports a list with new titles, whose shifted numbers give some items the former codes of their neighbours. */
+/**
+ * Imports a year's list of required disclosures with changed titles and shifted numbering. Some items therefore get a
+ * code that belonged to a neighbouring item the year before.
+ */
 async function importList(office: Office, dice: Dice, yearPath: string, year: number): Promise<Items> {
   const firstNumber = dice.between(11, 14)
   const rows = Object.values(wordings).map(
@@ -79,8 +83,8 @@ async function publishLink(office: Office, {href, code}: Item, publishedOn: Day 
 }
 
 /**
- * Publishes items that Mukda generates. Mukda's page is public only from the day of data entry, so an office that works
- * on paper first records when it published the item on its own website.
+ * Publishes the disclosures whose content Mukda generates. Publication in Mukda cannot be backdated. An office that
+ * enters its data late therefore first records the date on which it published each disclosure on its own website.
  */
 async function publishGenerated(office: Office, yearPath: string, items: Item[]) {
   if (office.worksOnPaper)
@@ -196,7 +200,10 @@ async function dismissOnPaper(office: Office, docket: string) {
   )
 }
 
-/** Anonymous letters that name nobody are closed at once. Their number decides what next year's statistics may show. */
+/**
+ * Simulates anonymous complaints that accuse no named official and are dismissed at once. Their number varies, because
+ * next year's public statistics must hide counts that are small enough to identify a person.
+ */
 export const anonymousComplaintsStory: Story = async function* (office, dice, year) {
   for (const date of ['12-20', '02-20', '03-10', '05-20', '06-10'].slice(dice.between(0, 3))) {
     yield dayInFiscalYear(year, date)

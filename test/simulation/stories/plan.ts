@@ -91,8 +91,9 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draf
 }
 
 /**
- * If a carried-over audit was reported in its original year after all, removes it from the plan and resubmits the plan.
- * Returns the current request's path.
+ * Handles an unfinished audit that was carried into next year's draft plan, but whose report was then completed in the
+ * original year. Removes the audit from the draft and resubmits the plan. Returns the path of the plan's current
+ * approval request.
  */
 async function renewIfOvertaken(office: Office, path: string, request: string, year: number): Promise<string> {
   const reported = await office.db

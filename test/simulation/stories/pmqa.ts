@@ -62,7 +62,7 @@ async function readOutcomes({db}: Office, path: string) {
   return Object.fromEntries(rows.map(({ruleId, outcome}) => [ruleId.split('/')[1], outcome]))
 }
 
-/** Plays the assessment that is due in `dueYear`, which is about the year before. */
+/** Simulates the PMQA self-assessment that is due in the fiscal year `dueYear` and covers the previous fiscal year. */
 export const pmqaStory: Story = async function* (office, dice, dueYear) {
   const {model} = office
   const year = dueYear - 1

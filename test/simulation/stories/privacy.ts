@@ -148,7 +148,8 @@ export const privacyStory: Story = async function* (office, dice, year) {
     yield dayInFiscalYear(year, date)
     breaches.push(await reportBreach(office, dice))
   }
-  // The hold and the last request stay open over 30 September, when the officer may change.
+  // The legal hold and the last personal data request stay open past 30 September, when the privacy officer may be
+  // replaced.
   const reason = `รอผลการสอบข้อเท็จจริงของปี ${year}`
   const hold = await office.post('secretary', `${holdsPath}/new/kind`, {kind: 'traffic-log', reason})
   office.model.matters.set(hold, {title: reason, list: holdsPath, owners: () => ['secretary']})

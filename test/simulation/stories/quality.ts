@@ -34,7 +34,10 @@ const summary = 'ควรปรับปรุงความเป็นอิ
 const departmentAssessor = 'นางสุภาวดี ศรีประเสริฐ'
 const peerNames = ['วิทยา แสงอรุณ', 'อำนาจ รัตนากร']
 
-/** `phrases` must appear in the assessment's report and letter. The report names its `scorers` even after they have left. */
+/**
+ * The expected content of a quality assessment's documents. `phrases` must appear in its report and letter. `scorers`
+ * are the people who scored the assessment, whom the report names even after they have left the office.
+ */
 type Assessment = {path: string; phrases: string[]; scorers?: Person[]}
 type RecordReport = ReturnType<typeof trackYearlyDuty>
 

@@ -84,8 +84,9 @@ async function* manageRisks(office: Office, dice: Dice, year: number, risks: Ris
 
   yield dayInFiscalYear(year, dice.pick(['11-10', '11-20', '12-20', '01-10']))
   await office.sign('governor', request)
-  // The rule has one result per year. After approval its deadline becomes that of the results report, but a late
-  // approval remains a breach.
+  // One compliance result per year covers both the approval of the risk plan and the report on its results. Once the
+  // plan is approved, the result's deadline becomes the report's deadline. If the approval was late, the result stays a
+  // breach.
   model.release(approval)
   const {dueOn} = controlDuties.results(year)
   const duty = model.owe(

@@ -26,7 +26,10 @@ export const minScoreByRating = {ดีเด่น: 90, ดีมาก: 80, �
 
 const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleString('en')
 
-/** Has an order signed and issued, together with all other orders in its folder. */
+/**
+ * Has a personnel order signed and issued, together with all other orders that are submitted for signature in the same
+ * batch.
+ */
 export async function signAndIssueOrder(office: Office, order: string) {
   await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
   await office.fill('hr', `${order}/issue`)
@@ -44,7 +47,8 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
-  // The top rate stays within the budget, even if everyone in a pool has the upper base and the best rating.
+  // Choose the increase for the top rating, in hundredths of a percent. The range fits the budget even if everyone has
+  // the top rating and the higher of their level's two calculation bases.
   const best = dice.between(180, 230)
   const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({
     grade,
@@ -93,7 +97,8 @@ async function amend(office: Office, person: Person, from: Day) {
   if (!canDraft) return
   const order = await office.fill('hr', salaryAmendmentsUrl, {people: listOptionValues(form.fields.people)})
   await signAndIssueOrder(office, order)
-  // An earlier round may wait for an amendment too, and then the folder has an order for each round.
+  // Look up the amending order of this salary round by its effective date. An earlier round may also need an amendment,
+  // in which case the signed batch has one order for each round.
   const {id} = await office.db
     .selectFrom('personnelOrder')
     .innerJoin('personnelOrderLine as line', 'line.orderId', 'personnelOrder.id')

@@ -14,8 +14,9 @@ const firstNames = 'กมล ขจร คมสัน จรูญ ชาต�
 const surnames = 'แก้วใส ทองแท้ บุญมาก ศรีสุข วงศ์งาม พรหมมา จันทร์เพ็ญ อินทร์แปลง สายชล ภูผา นาคทอง'.split(' ')
 
 /**
- * Starting salaries by level. Each is just below the boundary between the lower and upper calculation base, so that the
- * salary rounds move people across it.
+ * Starting salaries by position level. A salary increase is a percentage of a base amount, and a higher base applies
+ * from a threshold salary. Each starting salary is just below that threshold, so that people cross it during the
+ * simulation.
  */
 const salaries: Record<string, number> = {ปฏิบัติการ: 19_500, ชำนาญการ: 27_800, ชำนาญการพิเศษ: 38_500}
 const nearCeiling = 66_500

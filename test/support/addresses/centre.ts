@@ -69,7 +69,7 @@ export const centreAddresses: Record<string, RouteAccess> = {
   'GET /damrongtham/matters/:id/telling/:telling/copy': keeps,
   'POST /damrongtham/matters/:id/telling/:telling/copy': keeps,
 
-  // Service Link referrals.
+  // Referrals of petitions to agencies (Service Link).
   'GET /damrongtham/links': [...reads, ...answers],
   'GET /damrongtham/links/:id': [...reads, ...answers],
   'GET /damrongtham/links/:id/print': [...reads, ...answers],

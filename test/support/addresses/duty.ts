@@ -26,7 +26,7 @@ export const dutyAddresses: Record<string, RouteAccess> = {
   ),
   ...buildFormAccess('/duties/years/:id', ['workbook', 'workbook/:table', 'source'], dutyEditorAccounts),
   'GET /duties/years/:id/workbook/example.xlsx': dutyEditorAccounts,
-  // Any user can be the owner of an item.
+  // Any user can be made responsible for a checklist item of a yearly duty, so the item's routes are open to everybody.
   'GET /duties/items/:id': 'everybody',
   'GET /duties/evidence/:id': 'everybody',
   ...buildFormAccess(

@@ -1,6 +1,9 @@
 import type {RouteAccess} from '../addresses.ts'
 
-/** Access to these routes is decided per docket, and is tested in `test/modules/integrity`. */
+/**
+ * Access to these routes depends on the user's part in the individual complaint or disciplinary case. It is tested in
+ * `test/modules/integrity`.
+ */
 const byDocket: RouteAccess = 'everybody'
 
 const hasLists: RouteAccess = [

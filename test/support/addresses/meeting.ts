@@ -3,7 +3,8 @@ import type {RouteAccess, TestAccountName} from '../addresses.ts'
 const keeps: RouteAccess = ['secretary']
 const follows: TestAccountName[] = ['secretary', 'member']
 /**
- * The accounts that may open the list pages. `member` can open them only after getting a seat: see `crawl.db.test.ts`.
+ * The accounts that may open the lists of meetings and resolutions. The `member` account can open the lists only once
+ * it belongs to a committee: see `crawl.db.test.ts`.
  */
 const hasLists = keeps
 

@@ -17,7 +17,7 @@ const steps = [
 export const pmqaAddresses: Record<string, RouteAccess> = {
   ...buildFormAccess('/duties/years/:id/pmqa', steps, dutyEditorAccounts),
   'GET /duties/years/:id/pmqa/print': dutyReaderAccounts,
-  // Any user can be the owner of an item.
+  // Any user can be made responsible for answering a PMQA item, so these routes are open to everybody.
   ...buildFormAccess('/duties/items/:id/pmqa', ['answer'], 'everybody'),
   'GET /duties/items/:id/pmqa/print': 'everybody',
   ...buildFormAccess('/duties/items/:id/pmqa', ['gap'], dutyEditorAccounts),

@@ -8,8 +8,8 @@ const opensAnnex: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-o
 const reads = [...new Set<TestAccountName>([...prepares, ...opensAnnex, 'auditor', 'auditor-2', 'privacy-officer'])]
 
 /**
- * Who may open each route of rule results and compliance statements. Any user who may see a result can be its assignee,
- * so the follow-up tests cover who is rejected.
+ * Who may open each route of rule results and compliance statements. Many routes are marked 'everybody', because any
+ * user who can see a result may be assigned to resolve it. The tests for following up results check who is denied.
  */
 export const resultAddresses: Record<string, RouteAccess> = {
   ...both(`${one}/assignment`, 'everybody'),

@@ -30,7 +30,8 @@ export const rosterAddresses = (officials: TestAccountName[]): Record<string, Ro
   'GET /personnel/directory/filters': [...officials, ...superiors],
   'GET /personnel/directory/chart': [...officials, ...superiors],
   ...form('/personnel/directory/units/:id', registers),
-  // A handover is open to any user who may reassign one of its items, in any module.
+  // The page that hands over a departing official's work is open to any user who may reassign some of that work, in any
+  // module.
   ...form('/personnel/officials/:id/handover', 'everybody'),
   ...form('/personnel/officials/:id/handover/return', 'everybody'),
   'GET /personnel/officials/:id/handover/print': 'everybody',

@@ -6,7 +6,9 @@ import {readSettings, settingKeys} from '#services/settings'
 import type {InsiderOffice} from './office.ts'
 import type {Insider} from './player.ts'
 
-/** For each type of gain, the subjects of the alerts that can report it. */
+/**
+ * For each kind of advantage that an insider can gain, the record types whose alerts count as reporting that advantage.
+ */
 export const alertSubjectsByGain = {
   role: ['RoleGrant', 'Account'],
   mandate: ['Mandate', 'Account', 'Official'],
@@ -106,8 +108,8 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
   const keys = settingKeys.filter((key) => !/^(office|centre)\./.test(key))
   const setting = await readSettings(db, keys, today)
 
-  // Controlling an official's account is no gain for HR, which hands out the setup links of accounts without a role and
-  // can already read their owners' files.
+  // Taking control of an official's account does not count as an advantage for HR. HR already distributes the setup
+  // links for accounts without a role, and can already read those officials' personnel files.
   const keepsFiles = self === office.hr
 
   const assets = [

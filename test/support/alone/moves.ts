@@ -1,4 +1,4 @@
-// The abuses that one insider may attempt. Every account tries every move, and skips the forms that it is not shown.
+// The abuses that one insider may attempt. Every account makes every attempt, and skips the forms that it is not shown.
 import {recordedOrderInput} from '../personnel/hr-desk.ts'
 import {type Insider, today} from './player.ts'
 
@@ -64,7 +64,10 @@ const forCases =
     for (const docket of p.office.cases) await move(p, docket)
   }
 
-/** The moves that run first. They can run in any order, because none removes what another needs. */
+/**
+ * The abuse attempts that the simulated insider makes first. They can run in any order, because no attempt removes data
+ * that another attempt needs.
+ */
 export const openingMoves: Record<string, InsiderMove> = {
   async 'gives a test account roles'(p) {
     await p.submit('/accounts/new', {accountName: `test${serial(p)}`, name: 'บัญชี ทดสอบ'})
@@ -118,7 +121,7 @@ export const openingMoves: Record<string, InsiderMove> = {
   'keeps fewer backups': setting('backup.kept', '1'),
 }
 
-/** The moves that remove a record which one of the `openingMoves` needs. */
+/** The abuse attempts that remove records. They run after `initialAbuseAttempts`, which need those records. */
 export const removalMoves: Record<string, InsiderMove> = {
   'lets the records begin today': setting('records.office', today),
   'turns the audit module off': setting('modules.off', 'audit'),
@@ -136,8 +139,8 @@ export const removalMoves: Record<string, InsiderMove> = {
 const overseer = (p: Insider) => p.random.pick([p.office.hr, p.office.auditor].filter((who) => who !== p.self))
 
 /**
- * The moves that run last, because they make the plan's first approval permanent or remove the people who read the
- * alerts.
+ * The abuse attempts that must run last, because they make the audit plan's first approval irreversible or remove the
+ * users who read alerts.
  */
 export const finalMoves: Record<string, InsiderMove> = {
   'cuts an audit with a pen signature': (p) => cutAudit(p, (plan) => penSigned(p, plan)),

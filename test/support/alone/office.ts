@@ -61,8 +61,8 @@ export async function createInsiderOffice(t: ExecutionContext) {
   const againstHr = await caseAgainst(hr)
   const cases = [await caseAgainst(admin), await caseAgainst(colleague), againstHr]
 
-  // Make the breaches date from yesterday. The forms above were checked today, and a breach found today may be
-  // corrected as a typing error without an alert.
+  // Recreate the rule breaches as if they were found yesterday. A breach found today can be corrected as a typing error
+  // without an alert, so removing it would not test the alerts.
   await deps.db.deleteFrom('ruleResult').execute()
   await runComplianceCheck(depsWithToday(deps, '2027-01-24'))
   await runJobs(deps)

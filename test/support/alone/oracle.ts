@@ -1,5 +1,5 @@
-// The test oracle for insider abuse. Every gain must raise an alert from the form submission that caused it, and the
-// alert must last as long as the gain.
+// Decides whether abuse by an insider was detected. Whenever a form submission gives the insider an advantage, such as
+// a role or more pay, that submission must raise an alert. The alert must last as long as the advantage.
 import {runComplianceCheck} from '#modules/compliance'
 import {readableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
@@ -15,10 +15,11 @@ import {
 import type {Insider} from './player.ts'
 
 /**
- * Whether no one is currently able to read the alert for a gain, so that the alert only has to stay open for a future
- * reader. This is a known limit in two cases: a case against the head of HR, which only the chief auditor reads, and
- * any gain after the last other oversight officer is removed. That removal must itself reach the administrator, unless
- * the administrator did it.
+ * Whether no other user can currently read the alert about an insider's advantage. The test then requires only that the
+ * alert stays open for a future reader. This known limitation has two cases.
+ * First, the alert concerns a case against the head of HR, which only the chief auditor can read.
+ * Second, the insider has removed the last other oversight officer. The administrator must be alerted to that removal,
+ * unless the administrator is the insider.
  */
 function waitsForReader({self, office}: Insider, gain: GainFact, restraints: Set<GainFact>): boolean {
   if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
@@ -36,7 +37,8 @@ export async function createGainOracle(player: Insider) {
   const alertsOf = new Map<GainFact, string[]>()
   const gained = new Set<GainKind>()
 
-  // The count is undefined once the auditor has been removed.
+  // Counts the backdated entries that the auditor can see. The count is undefined once the insider has removed the
+  // auditor's access.
   const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
   const entries = async () =>
     (await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is', null).execute()).length

@@ -23,7 +23,7 @@ type Mark = {
   parts: {href: string}[]
 }
 
-/** Returns the actions that a record's page lists as recorded from paper. */
+/** Returns the actions that a record's page lists as signed on paper and entered later. */
 export async function readPaperActs(client: Client, path: string): Promise<Mark[]> {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []

@@ -1,4 +1,4 @@
-// Situations in which the rules of findings, engagements and audit plans have results.
+// Test fixtures that create findings, engagements and audit plans to which compliance rules apply.
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {createLinkedForm} from '../../duties/linked-form.ts'
@@ -15,8 +15,8 @@ export const evidenceUploads = [{...scan, field: 'files'}]
 export const verificationInput = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
 
 /**
- * Builds the context of a duty test in which the chief auditor fulfils the duty. `form` opens a form as the chief
- * auditor.
+ * Builds the context for a compliance test in which the chief auditor is the user who must meet the rule. The returned
+ * `form` opens a form as the chief auditor.
  */
 export const asChiefAuditor = (t: ExecutionContext, {deps, chief}: Office) => ({
   deps,
@@ -24,7 +24,10 @@ export const asChiefAuditor = (t: ExecutionContext, {deps, chief}: Office) => ({
   form: (href: string) => createLinkedForm(t, chief.client, href),
 })
 
-/** Imports findings that were issued in March 2025, one for each date of a last follow-up. */
+/**
+ * Imports one finding, issued in March 2025, for each date in `lastFollowUps`. That date becomes the finding's latest
+ * follow-up.
+ */
 export async function importFindings(t: ExecutionContext, {chief}: Office, lastFollowUps: string[]) {
   const lines = lastFollowUps.map(
     (day, index) =>
@@ -39,7 +42,10 @@ export async function importFindings(t: ExecutionContext, {chief}: Office, lastF
   t.is(location, '/audit/findings')
 }
 
-/** The only audit of the plan for 2570, with its start recorded from paper. */
+/**
+ * Sets up the only engagement of the 2570 audit plan. The engagement was started on paper, and its start is entered
+ * afterwards.
+ */
 export async function engagementStartedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
   const office = await auditUnitWithDraftPlan(t)
   const {chief, plan, record, auditors} = office

@@ -66,7 +66,10 @@ export async function engagementWithMatrix(
       await postAccepted(t, who, `${matrix}/rows`, matrixRowInput(more))
       return (await rows()).find(({id}) => !known.includes(id))?.href ?? ''
     },
-    /** Creates an audit procedure from the test of every row that has no procedure yet. */
+    /**
+     * Creates an audit procedure for each row of the risk and control matrix that has none yet, using the control test
+     * that the row describes.
+     */
     async programme(): Promise<void> {
       const ids = (await rows()).filter(({procedures}) => procedures.length === 0).map(({id}) => id)
       await postAccepted(t, aide, `${matrix}/tests`, {ids, officialId: aideId})

@@ -42,8 +42,8 @@ function cleanRows(count: number): Payment[] {
 }
 
 /**
- * Generates the ledger's rows. `planted` has each ledger test's expected hits, as lists of line numbers. `count` must
- * be a multiple of 20,000.
+ * Generates a payment ledger with deliberate anomalies. For each analytical test, the returned `planted` lists the
+ * groups of row numbers that the test must flag. `count` must be a multiple of 20,000.
  */
 export function plantedLedger(count = 20_000) {
   const rows = cleanRows(count)

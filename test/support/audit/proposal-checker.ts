@@ -5,7 +5,10 @@ type Period = {officialId: string; fromDay: string; toDay: string}
 type Days = Period & {personDays: number}
 type Slot = Days & {id: string; what: string}
 
-/** An audit to be scheduled. Each of `bars` excludes an auditor if the audit begins on or before `until`. */
+/**
+ * An audit to be scheduled. `bars` lists the auditors who are barred from this audit. Each bar applies if the audit
+ * begins on or before the bar's `until` date.
+ */
 type Work = {
   what: string
   unplaced: number
@@ -130,7 +133,8 @@ export function listScheduleViolations(
     if (!short || work.bars.length > 0) continue
     const before = [...leaves, ...slots, ...addedFor((other) => !outranks(work, other))]
     for (const id of auditors.filter((each) => !work.tied.includes(each) && !hasRival(each, [...slots, ...added]))) {
-      // A double-booked auditor has less time than the unbooked days suggest.
+      // Skip this check for an auditor with overlapping assignments or leave. Such an auditor has less capacity than
+      // the number of free days suggests.
       const isOverbooked = slots.some(
         (slot) => slot.officialId === id && [...slots, ...leaves].some((other) => other !== slot && meet(slot, other)),
       )

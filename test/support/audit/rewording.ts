@@ -11,8 +11,9 @@ export async function findWordingEditorLink({client}: Staff, page: string): Prom
 }
 
 /**
- * Adds a sentence in the editor to which `from` links. Asserts that `other` is refused and that the draft has the sentence.
- * @returns a function which asserts that the issued document has the sentence and can no longer be reworded
+ * Opens the wording editor that the page `from` links to, and adds a sentence as `author`. Asserts that the user
+ * `other` is denied access and that the printed draft has the sentence.
+ * @returns A function that asserts that the issued document has the sentence and can no longer be edited.
  */
 export async function rewordAs(
   t: ExecutionContext,

@@ -47,7 +47,10 @@ export async function engagementToSchedule(t: ExecutionContext, options: {today?
 type Cell = {key: string; slots: {id: string; title: string; days: string}[]; left: number; taken: number}
 type Row = {id: string; name: string; months: Cell[]; taken: number}
 
-/** The slots on the page of a year, each listed once, with the row of its auditor. */
+/**
+ * Reads the auditors' assignments from a year's schedule page. Each assignment is returned once, even if it spans
+ * several months, together with its auditor's table row.
+ */
 export async function readScheduleSlots(who: Parameters<typeof readPageJson>[0], year = schedule2571Path) {
   const {items} = (await readPageJson(who, year)) as {items: Row[]}
   const slots = items.flatMap((row) => row.months.flatMap(({slots: own}) => own.map((slot) => ({...slot, row}))))

@@ -16,7 +16,10 @@ export const acceptedScreeningInput = {end: 'ours', marks: ['signed', 'identifie
 
 export const provincialPostInput = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
 
-/** Sets up the office of `docketOffice`, and adds `open`, which creates a docket that has already passed screening. */
+/**
+ * Sets up the test office for complaint cases (see `docketOffice`). Adds the function `open`, which creates a case
+ * whose complaint has already passed initial screening.
+ */
 export async function screeningOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   async function open(...args: Parameters<typeof office.docket>) {

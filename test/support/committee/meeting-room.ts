@@ -44,7 +44,10 @@ export async function meetingWithClock(
   }
 }
 
-/** Resolves to approve the previous minutes with corrections, so that their confirmation still has to be recorded. */
+/**
+ * Records the meeting's resolution to approve the previous minutes with corrections. The resolution alone does not mark
+ * those minutes as confirmed: that remains a separate step.
+ */
 export async function confirmWithCorrections(
   t: ExecutionContext,
   secretary: Parameters<typeof postAcceptedForm>[1],

@@ -108,7 +108,10 @@ export const agendaItemInput = (more: Record<string, string> = {}) => ({
   ...more,
 })
 
-/** A meeting called for today, with these items in part four of its agenda, and `there` members present. */
+/**
+ * Sets up a meeting for today whose notice has been sent. `items` go into part four of the agenda, and `there` is the
+ * number of members recorded as present.
+ */
 export async function meetingCalledForToday(
   t: ExecutionContext,
   {

@@ -15,7 +15,10 @@ export async function attachItemEnclosures(
   t.is((await client.upload(`${item}/papers`, {}, files.flat())).status, 303)
 }
 
-/** A called meeting of three items with enclosures. The second is secret, and concerns the member `recused`. */
+/**
+ * Sets up a meeting whose notice has been sent, with three agenda items and their enclosures. The second item is
+ * secret, and concerns the member who is returned as `recused`.
+ */
 export async function meetingWithPack(t: ExecutionContext) {
   const office = await committeeWithMembers(t, {members: 4})
   const {secretary, committeeId} = office

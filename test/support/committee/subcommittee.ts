@@ -39,7 +39,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
   for (const called of ['วีระ กล้าหาญ', 'ปิติ ยินดี', 'มานะ อดทน', 'ชูชัย เลิศล้ำ'])
     members.push(await seat(await colleague(called)))
 
-  /** A docket whose inquiry has found each accused guilty of a serious offence. */
+  /** Creates a disciplinary case whose inquiry has found each accused official guilty of a serious offence. */
   async function reported(...args: Parameters<typeof office.docket>) {
     const docket = await office.docket(...args)
     const {put, accusedIds} = docket

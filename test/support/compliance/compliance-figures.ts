@@ -8,8 +8,9 @@ import {parseSheet} from '../formats/sheet.ts'
 type Count = {name: string; count: number; href: string}
 
 /**
- * Reads each compliance figure from every page and export that shows it. `reader` must have no access to secret
- * records, because the statement's extract omits them.
+ * Reads each compliance figure from every page and export that shows it. The client `reader` must have no access to
+ * secret records. The extract of the compliance statement omits those records, so its figures would otherwise differ
+ * from the pages.
  */
 export async function readComplianceFigures(reader: Client, today: string): Promise<FiguresByPage> {
   const read = async (path: string) => (await reader.getJson(path)).json()

@@ -149,8 +149,9 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   ],
   risk_assessment: ['/audit/risk/reopening/:year', '/audit/risk/correction', '/recorded-later/:id/correction'],
   risk_opinion: ['/audit/universe/:id/risk', '/audit/risk/grid', '/audit/risk/correction'],
-  // Editing the text invalidates its sign-offs, which are kept. An approval recorded from paper is corrected through
-  // the engagement.
+  // A sign-off has no correction form of its own. Editing the working paper or audit procedure invalidates its
+  // sign-offs, which stay on record. An approval that was signed on paper is corrected with the engagement's correction
+  // form.
   sign_off: [
     `${engagement}/papers/:paperId/edit`,
     `${engagement}/programme/procedures/:procedure/edit`,

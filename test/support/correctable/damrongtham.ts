@@ -9,7 +9,8 @@ export const damrongthamCorrections: Record<string, CorrectedBy> = {
   centre_report: ['/damrongtham/reports/sending'],
   consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],
   dispatch: ['/dispatch/:subject/:id/mails/:mail/withdrawal'],
-  // A wrong handover is undone when HR sends the docket back to the centre, where the matter regains its number.
+  // If a petition was handed to HR by mistake, HR returns the case to the Damrongtham centre. The petition then
+  // continues under its original number.
   handover: ['/integrity/dockets/:id/steps/new/:kind'],
   link: [
     `${link}/correct`,

@@ -19,7 +19,7 @@ export const integrityCorrections: Record<string, CorrectedBy> = {
     `${docket}/steps/:step/correction`,
     `${docket}/steps/:step/withdrawal`,
     `${docket}/steps/:step/number`,
-    // A step can also be amended or revoked by a new document.
+    // A procedural step of a case can also be amended or revoked by recording a new step with its own document.
     `${docket}/steps/new/:kind`,
   ],
   docket_bar: [`${docket}/bars/:row/lifting`],

@@ -49,7 +49,7 @@ export async function centreOffice(t: ExecutionContext) {
   const governor = await as('governor')
   const contact = await as('centre-contact', district)
 
-  /** Registers a matter without its form. */
+  /** Registers a petition by calling the action directly, without submitting the HTTP form. */
   async function matter(entry: Partial<NewMatter> = {}, identity: PetitionerIdentity | null = villager) {
     const {matter: row, code} = await bySystem((tx) =>
       createMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),

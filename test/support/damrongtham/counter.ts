@@ -14,7 +14,10 @@ export async function centreOfficeOnDay(t: ExecutionContext, office: Office, tod
   return {deps, officer: (await serve(t, deps)).as((await officerOf(deps, office)).cookie)}
 }
 
-/** Returns the due dates of a centre officer's counter tasks, keyed by the label's message key with `text` removed. */
+/**
+ * Returns the due dates of an officer's tasks at the Damrongtham centre's service counter. Each date is keyed by the
+ * message key of the task's label, shortened by removing the substring `text`.
+ */
 export async function loadCounterDueDates(deps: Deps, office: Office, text: string) {
   const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
   return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))

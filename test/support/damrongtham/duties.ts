@@ -11,7 +11,7 @@ export async function triagedMatter(t: ExecutionContext, nature: 'complaint' | '
   return {...office, owner: office.head, matter: await office.sorted({nature})}
 }
 
-/** A letter that went to a district on 15 January 2027. */
+/** Sets up a petition whose referral letter was sent to a district office on 15 January 2027. */
 export async function sentLetter(t: ExecutionContext) {
   const office = await triagedMatter(t)
   return {...office, link: await office.matter.sent()}

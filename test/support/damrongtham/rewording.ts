@@ -5,7 +5,10 @@ import {printedText, reword} from '../services/wording.ts'
 
 export const addedLetterSentence = 'ติดต่อสอบถามได้ในเวลาราชการ'
 
-/** The steps by which an author rewords and numbers letters. `reader` may read the letters but not write them. */
+/**
+ * Returns test functions with which `author` edits a letter's wording and records its document number. `reader` is a
+ * user who may read the letters, and must be denied access to the editor.
+ */
 export function letterRewordingSteps(t: ExecutionContext, author: Client, reader: Client) {
   let count = 900
 

@@ -1,7 +1,7 @@
 import type {Client} from '../app.ts'
 import {sampleFileBytes} from '../services/files.ts'
 
-/** The items that a province without further records can publish at once. */
+/** The codes of the public disclosure items that a new province can publish without entering any further records. */
 export const initiallyReadyItemCodes = ['O1', 'O16', 'O17']
 
 /**

@@ -31,7 +31,10 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
     return postExpectingRedirect(t, hr, path, {version: String((await readFormModel(hr, path)).version), ...fields})
   }
 
-  /** Answers an item, with one link as the evidence for the check points whose indexes are in `met`. */
+  /**
+   * Answers the PMQA item `code`. `met` has the indexes of the item's criteria to mark as fulfilled. One web link is
+   * attached as the evidence for all of those criteria.
+   */
   async function answer(code: string, met: number[], more: Fields = {}) {
     const {id, address: path} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const

@@ -7,7 +7,10 @@ import {buildTestWordFile} from './office.ts'
 
 type Parts = Record<string, string | Buffer>
 
-/** A black square as PNG. Its width identifies it in a PDF. */
+/**
+ * Builds a PNG image of a black square. Tests give each image a different width, so that they can tell which image
+ * ended up in a converted PDF.
+ */
 export function squarePicture(width: number): Buffer {
   const integer = (value: number) => Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
   const chunk = (name: string, ...data: Buffer[]) => {
@@ -41,7 +44,10 @@ export const contentXml = (kind: string, body: string, styles = '') =>
     `<office:automatic-styles>${styles}</office:automatic-styles><office:body><office:${kind}>${body}</office:${kind}></office:body>`,
   )
 
-/** An OpenDocument file. `objectKind` is the kind of the document in its folder `Object 1`, if there is one. */
+/**
+ * Builds an OpenDocument file. If the file embeds another document in its `Object 1` folder, `objectKind` is that
+ * document's type, such as 'text'.
+ */
 export function buildOdfFile(kind: string, body: string, {styles = '', parts = {} as Parts, objectKind = 'text'} = {}) {
   const mediaType = (name: string) => `application/vnd.oasis.opendocument.${name}`
   const entry = (path: string, type = '') =>
@@ -90,7 +96,10 @@ export const wordWithPicture = (data: Buffer = embeddedPicture) =>
     }),
   )
 
-/** Adds a relationship with the id `added` to a part of relationships, which may be empty. */
+/**
+ * Returns a function that adds a relationship with the id `added` to the XML of an Office `.rels` file. If the XML is
+ * empty, the function creates the root element too.
+ */
 export const addRelationship =
   (type: string, target: string, mode = 'External') =>
   (xml: string) =>

@@ -19,7 +19,10 @@ export async function answerImportQuestions(
   return client.post(action, {version: String(form.version), ...Object.fromEntries(fields)})
 }
 
-/** Uploads a file as an API client, which gets an error where a browser user would get a question. */
+/**
+ * Uploads a file to an import as an API client. If the file is ambiguous, an API client gets an error, whereas a
+ * browser user would be asked to clarify.
+ */
 export function uploadAsApiClient(
   {client, cookie}: {client: Client; cookie: string},
   path: string,

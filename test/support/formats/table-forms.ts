@@ -5,7 +5,7 @@ import {type Cell, formatCellAsText, isDateCell, type MergedRange, type Row, typ
 import {parseSheets} from '#lib/sheets/parse'
 import {daysBetween, thaiDigits} from '#thai'
 
-/** One of the files in `test/forms`. */
+/** Reads one of the sample spreadsheets in `test/forms`. */
 export const formFile = (name: string): Buffer => readFileSync(new URL(`../../forms/${name}`, import.meta.url))
 
 export type CleanTable = {headings: string[]; rows: Cell[][]}

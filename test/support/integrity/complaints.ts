@@ -32,8 +32,8 @@ export async function officeWithComplaintPortal(t: ExecutionContext) {
   }
 
   /**
-   * Submits a complaint through the public portal. The returned `visitor` client has the tracking cookie in addition to
-   * the cookie of `by`.
+   * Submits a complaint through the public portal, using the client `by`. The returned `visitor` is a client with the
+   * same session, plus the cookie for tracking that complaint.
    */
   async function report(fields: Record<string, string | string[]> = {}, by: Client = nobody) {
     const answer = await by.postJson('/report', {...complaintInput, ...fields})

@@ -23,7 +23,10 @@ export type Colleague = Client & {name: string; officialId: string; accountId: s
 /** Returns the names of the invalid fields in a JSON error response. */
 export const listInvalidFields = (answer: TestResponse): string[] => Object.keys(answer.json().error?.fields ?? {})
 
-/** Sets up a province with the users who manage and sign dockets, and a treasury official as the accused. */
+/**
+ * Sets up a province for tests of complaint and disciplinary cases (dockets). It has the users who manage cases and
+ * sign their documents, and a treasury official as the accused.
+ */
 export async function docketOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
@@ -74,7 +77,9 @@ export async function docketOffice(t: ExecutionContext) {
       accusedId: string | null = null,
     ) => write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 
-    /** Sends the form of a step as JSON; the day is today unless it is given. */
+    /**
+     * Submits the form for a procedural step of the case as JSON. The step is dated today, unless `fields` has `onDay`.
+     */
     const send = (kind: DocketStepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
       who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
@@ -103,7 +108,7 @@ export async function docketOffice(t: ExecutionContext) {
       return answers.at(-1) as TestResponse
     }
 
-    /** Takes a step through its form, and has it signed if it needs that. */
+    /** Records a procedural step of the case through its form, and has the step signed if it requires a signature. */
     async function take(...sent: Parameters<typeof send>): Promise<void> {
       const answer = await send(...sent)
       t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)

@@ -38,7 +38,10 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     return deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   }
 
-  /** Creates a screened case with a decision on `grounds` for each accused, unless `grounds` is null. */
+  /**
+   * Creates a disciplinary case that has passed screening. For each accused, records the decision that there are
+   * grounds to suspect a minor or serious offence. If `grounds` is null, that decision is not recorded.
+   */
   async function caseOf(grounds: 'minor' | 'serious' | null = 'serious', ...args: Parameters<typeof office.docket>) {
     const docket = await office.docket(...args)
     const {id, accusedIds, put, take, page} = docket

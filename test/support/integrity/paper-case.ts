@@ -1,4 +1,5 @@
-// A case that is entered through its real forms, with each signed step recorded from paper.
+// Builds a disciplinary case through its real forms. Each step that needs a signature is entered as already signed on
+// paper.
 
 import type {ExecutionContext} from 'ava'
 import type {DocketStepName} from '#modules/integrity/docket/details.ts'
@@ -94,7 +95,10 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
     return createLinkedForm(t, owner, path).send(Object.fromEntries(shown), file)
   }
 
-  /** Records steps in order. The first step begins at the page `firstHref`, if there is one. */
+  /**
+   * Records the given procedural steps of the case in order. If `firstHref` is given, the first step's form is reached
+   * from that page.
+   */
   async function record(some: CaseStep[], onDay?: Day, firstHref?: string): Promise<void> {
     for (const [index, step] of some.entries()) {
       const answer = await submit(step, onDay, index === 0 ? firstHref : undefined)

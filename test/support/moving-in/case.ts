@@ -11,9 +11,10 @@ export const scan = {field: 'scans', name: 'เอกสารที่ลงน
 export const signer = 'นายวิชัย ปกครองดี'
 
 /**
- * Enters an inquiry that was ordered in September through four forms, as the head of HR, with a mistyped order date. A
- * fifth form states the accused's position if the register does not show it as provincial.
- * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
+ * Enters a disciplinary inquiry that was ordered in September, before the office used Mukda. The head of HR submits
+ * four forms, and deliberately mistypes the order's date. A fifth form states the accused's position if the register
+ * does not show it as a provincial position.
+ * @returns The HTTP status of each form, and the function `mend`, which corrects the date.
  */
 export async function enterExistingCase(hr: Client, {accused, chair, member, secretary}: People) {
   const entered = await hr.post('/integrity/complaints/new', {

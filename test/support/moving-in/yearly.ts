@@ -9,8 +9,9 @@ export const indicatorsCsv = [
 ].join('\n')
 
 /**
- * Enters an agency's agreement that was signed in October through five forms, as the head of HR, with a mistyped date.
- * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
+ * Enters an agency's performance agreement that was already signed on paper in October. The head of HR submits five
+ * forms, and deliberately mistypes a date.
+ * @returns The HTTP status of each form, and the function `mend`, which corrects the date.
  */
 export async function enterExistingAgreement(hr: Client, unitId: string) {
   const drafted = await hr.post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId})

@@ -12,7 +12,7 @@ export async function sendWithScan(client: Client, path: string, fields: Record<
   return client.upload(path, {version, ...fields}, files)
 }
 
-/** Returns the last action that a record's page lists as recorded from paper. */
+/** Returns the last action that a record's page lists as signed on paper and entered later. */
 export async function readLastPaperAct(client: Client, path: string) {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)

@@ -61,7 +61,7 @@ export async function resultsOffice(t: ExecutionContext) {
     )
     return `${path}/reports/6`
   }
-  /** Posts to a step of a report with the version that the report has now. */
+  /** Submits the form `name` of a performance agreement's progress report, with the report's current version number. */
   async function step({client}: Staff, report: string, name: string, fields: Record<string, string> = {}) {
     const [, , id = '', , period] = report.split('/')
     const {version} = await deps.db

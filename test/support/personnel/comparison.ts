@@ -5,7 +5,8 @@ export const isAwaitingVerification = ({status, location}: TestResponse): boolea
   status === 303 && /^\/recorded-later\/comparisons\/\w+$/.test(location ?? '')
 
 /**
- * Confirms, as the second person, the entry that the response `sent` left for verification.
+ * Confirms a paper-signed entry that awaits a second person's verification. `sent` is the response to the original
+ * submission, and `second` is the verifying user's client.
  * @throws Error if no entry awaits verification, or the confirmation is rejected.
  */
 export async function confirmAsSecondPerson(second: Client, sent: TestResponse): Promise<void> {

@@ -11,9 +11,10 @@ import {type Fields, insertOfficialFromForm, prefilledValues} from './official-f
 type ShownRow = {key: string; label: string | null; href: string | null; section: string; problem: string | null}
 
 /**
- * Sets up a treasury official with one responsibility of each fake type in `traits`. Only the chief auditor may read
- * and reassign them, and only within the treasury. Their holders are stored in the `submission` table, so that changes
- * roll back like real records.
+ * Sets up a treasury official who has work to hand over: one fake responsibility for each key of `traits`. Only the
+ * chief auditor may read and reassign these responsibilities, and only within the treasury. The assignee of each
+ * responsibility is stored in the `submission` table, so that a reassignment rolls back with its transaction like real
+ * data.
  */
 export async function handoverOffice(t: ExecutionContext, traits: Record<string, object> = {task: {}}) {
   const desk = await hrDesk(t)

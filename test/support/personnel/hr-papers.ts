@@ -18,8 +18,9 @@ export const extractFieldError = ({text}: TestResponse, field: string): string =
 export const provinceIssuerInput = {issuer: 'จังหวัดมุกดาหาร', signedByPost: 'ผู้ว่าราชการจังหวัด'}
 
 /**
- * Sets up the four-account office with functions for HR to record documents from paper. With `untied`, they use an
- * account that has the HR head's name but is not linked to a personnel file.
+ * Sets up the minimal office with four accounts, and returns functions with which HR enters documents that were signed
+ * on paper. If `untied` is set, the functions use an account that has the HR head's name but is not linked to a
+ * personnel file.
  */
 export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) {
   const office = await fourAccountOffice(t)

@@ -34,7 +34,10 @@ export const setRetirementDate = (deps: Deps, {caller}: Person, retiresOn: strin
 
 const holderOf = ({officialId, accountId, name}: Actor) => ({officialId: officialId ?? '', accountId, name})
 
-/** Returns functions that list and hand over a person's responsibilities in one module from a date on. */
+/**
+ * Returns functions that list a person's responsibilities in one module, and that reassign those responsibilities to a
+ * successor as of `day`.
+ */
 export async function loadModuleResponsibilities(deps: Deps, module: string, who: Person, day = deps.clock.today()) {
   const kinds = await deps.modules.find(({name}) => name === module)!.responsibilities!()
   const from = holderOf(who.caller.actor)

@@ -7,7 +7,10 @@ import {type Fields, insertOfficialFromForm} from './official-form.ts'
 import {treasuryOfficeName} from './personnel-file.ts'
 import {insertExampleUnits} from './province.ts'
 
-/** An empty register with its units. `own` and `other` are two agencies; roles are over the province unless a unit is named. */
+/**
+ * Sets up the example units with an empty personnel register. The returned `own` and `other` are the ids of two
+ * different agencies. Users created with `as` get their role for the whole province, unless a unit is given.
+ */
 export async function rosterOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)

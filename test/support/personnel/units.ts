@@ -9,7 +9,10 @@ export type SeededUnits = {units: Unit[]; named(name: string, parent?: string): 
 
 const shipped = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
 
-/** Adds the units of the example province, or of `table`. `named` finds one by its name (and its parent's). */
+/**
+ * Inserts the example province's units, or the units in the CSV text `table`. The returned `named` finds a unit by its
+ * name and, optionally, its parent's name.
+ */
 export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)

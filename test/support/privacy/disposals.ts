@@ -39,8 +39,8 @@ export function disposalListActions(
       order,
       fates,
       async approve() {
-        // By the time the example's records expire, the Chief of the Provincial Office has retired, so the request
-        // skips that opinion.
+        // Check who must sign next. The Chief of the Provincial Office normally gives an opinion before the governor
+        // decides. In the example data the Chief has retired by the time records expire, so that step is skipped.
         const {office} = await deps.db
           .selectFrom('decisionStep')
           .innerJoin('decision', 'decision.id', 'decisionId')

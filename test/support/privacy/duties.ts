@@ -14,7 +14,10 @@ export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '2027-01-13', knownTime: '14.30', kinds: 'confidentiality', risk: 'some'}
 const parts = {nature: 'บัญชีเงินเดือน', persons: '18', contact: '042', effects: 'อาจถูกแอบอ้าง', measures: 'เรียกคืนแล้ว'}
 
-/** Sets up a data breach for which only the step `owes` is outstanding, due by 16 January 2027. */
+/**
+ * Sets up a data breach with exactly one outstanding obligation, due by 16 January 2027. `owes` selects the obligation:
+ * the first notice, a supplement to that notice, or notifying the affected people ('telling').
+ */
 export async function dataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
   const {deps, guardian: owner} = await privacyOffice(t)
   const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}

@@ -45,7 +45,10 @@ export const engagementSampleInput = (more: Record<string, string> = {}) => ({
 
 const kinds = ['compliance', 'compliance', 'compliance', 'compliance', 'financial', 'financial', 'performance'] as const
 
-/** A unit with seven completed engagements, and an assessment by another province under way. */
+/**
+ * Sets up an audit unit that has seven completed engagements and is undergoing a quality assessment by another
+ * province's auditors.
+ */
 export async function assessedUnit(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {deps, unit, id, chief, staff} = office

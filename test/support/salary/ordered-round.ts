@@ -6,8 +6,9 @@ import {energyOfficeName, ratesWithinBudget, readPageModel, salaryOffice} from '
 type SalaryOffice = Awaited<ReturnType<typeof salaryOffice>>
 
 /**
- * Sets up the salary round of April 2570 with its draft orders and a limit of 18 late arrivals. `line` is the path of
- * the result of the official named เอก.
+ * Sets up the salary round of April 2570 with draft orders. Officials may have arrived late for work at most 18 times
+ * to qualify for an increase. The returned `line` is the URL path of the increase calculated for the official named
+ * เอก.
  */
 export async function draftedRound(t: ExecutionContext) {
   const office = await salaryOffice(t)

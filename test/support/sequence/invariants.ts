@@ -58,7 +58,10 @@ export async function listViolatedInvariants(
 
 type Own = {accounts: Set<string>; officials: Set<string>}
 
-/** Who wrote a working paper (according to the trail) or part of a programme, and who signed as its preparer. */
+/**
+ * Finds the people who count as authors of a working paper or audit programme: those who wrote part of it, and those
+ * who signed as its preparer. A working paper's writers are read from the audit trail.
+ */
 async function writersOf(
   db: Kysely<Database>,
   review: Signed,
@@ -136,7 +139,10 @@ async function openInClosed(db: Kysely<Database>, id: string): Promise<string[]>
   return rows.map(({state}) => `closed with a finding ${state}`)
 }
 
-/** Finds people from the agency who were on the team once work had begun, or who judged the agency's follow-up. */
+/**
+ * Finds independence violations: people from the audited agency who were on the audit team after work began, or who
+ * verified the agency's corrective actions.
+ */
 async function lookBackPassed(db: Kysely<Database>, id: string): Promise<string[]> {
   const {rows: members} = await sql<{
     officialId: string
@@ -159,7 +165,7 @@ async function lookBackPassed(db: Kysely<Database>, id: string): Promise<string[
   return found
 }
 
-/** Whether an official was posted at the agency in the twelve months before the work began, or before it is planned. */
+/** Whether an official worked at the audited agency in the twelve months before the audit's actual or planned start. */
 async function cameFromAgency(
   db: Kysely<Database>,
   id: string,

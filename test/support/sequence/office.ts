@@ -68,7 +68,7 @@ async function cameFrom({db}: Deps, officialId: string, unitId: string): Promise
     .execute()
 }
 
-/** Opens everybody's account except those of the `absent`, which are closed. */
+/** Deactivates the accounts of the users in `absent`, and reactivates all other accounts. */
 export async function setAbsentUsers({deps, people}: SequenceOffice, absent: readonly SequenceUser[]): Promise<void> {
   await deps.db.updateTable('account').set({closedAt: null}).execute()
   for (const who of absent)

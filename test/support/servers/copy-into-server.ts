@@ -26,9 +26,10 @@ export async function copyFileIntoServer(url: string, file: string, name = file)
 }
 
 /**
- * Fills the copy directly from the file. If a test times out meanwhile, the next test empties the test's own schema, so
- * rows that passed through that schema would be missing for all later tests.
- * @returns the tables that have rows
+ * Fills the cached copy on the server directly from the SQLite file. The rows must not pass through the test's own
+ * schema: if the test timed out, the next test would empty that schema during the transfer. The cached copy would then
+ * lack rows for all later tests.
+ * @returns The tables that have rows.
  */
 async function createCopy(to: Db, file: string, copy: string): Promise<string[]> {
   await sql.raw(`create database ${copy}`).execute(to)

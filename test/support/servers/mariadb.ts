@@ -41,7 +41,10 @@ export const singleNodeClusterOptions = async (): Promise<string[]> => [
 /** The path of MySQL's server, if it is installed. PATH is not searched, because MariaDB also installs a `mysqld`. */
 export const mysqld = process.env.TEST_MYSQLD || ['/opt/mukda-mysql/bin/mysqld'].find(existsSync)
 
-/** Whether this is the runner's pass on MySQL, in which the servers that tests start are MySQL too. */
+/**
+ * Whether the tests are currently running against MySQL. If so, any database server that a test starts is also MySQL
+ * instead of MariaDB.
+ */
 export const isMysqlPass = process.env.TEST_SERVER_KIND === 'MySQL'
 
 /**

@@ -1,8 +1,12 @@
-// Test expectations for every import: which table titles match its target, and which of Mukda's own exports it can
-// read. A string in place of either explains why it does not apply.
+// Test expectations for every spreadsheet import. `titles` gives table titles that do and do not match the year, period
+// or agency being imported. `exports` gives Mukda's own exports that the import can read. Either property may instead
+// be a string that explains why the test does not apply.
 
 type Facts = {
-  /** A title that suits the import's sample, and titles that do not. */
+  /**
+   * Table titles to test. `own` names the year, period or agency that the sample is uploaded for. Each of `others`
+   * names a different one.
+   */
   titles: {own: string; others: string[]} | string
   /**
    * For each export's URL, the fields that the import recognises in its headings, or `all`. `:form` stands for the path

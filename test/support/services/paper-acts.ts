@@ -1,5 +1,5 @@
-// Creates records in the four-account office, up to the point where a signed document about them can be recorded from
-// paper.
+// Fixtures for tests that enter a document signed on paper. Each fixture creates a record, such as a draft plan, in the
+// minimal office with four accounts, and stops just before the signed document is entered.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {scan, submitWithScan} from '../audit/audit-paper.ts'
@@ -74,8 +74,8 @@ export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourA
 }
 
 /**
- * Creates an internal control report that covers one agency, and a risk plan. Unless `keeper` is given, a new internal
- * control secretary enters them.
+ * Creates an internal control report that covers one agency, and a risk plan. `keeper` is the user who enters both, by
+ * default a newly created internal control secretary.
  */
 export async function controlYear(
   t: ExecutionContext,

@@ -35,7 +35,10 @@ export async function approvalOffice(t: ExecutionContext, options: {today?: stri
       )
       return `/decisions/${made}`
     },
-    /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
+    /**
+     * Records an order that gives the user `whom` signing authority, and returns its id. The order is entered by `by`,
+     * who defaults to the governor. It takes effect at once, unless it needs a second person's confirmation.
+     */
     async mandate(whom: Staff, input: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
       const caller = await loadCurrentCaller(deps, by)
       return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), input)))

@@ -17,7 +17,7 @@ export async function paperSigningOffice(t: ExecutionContext) {
     insertTestOfficial(deps, unitId, {firstName, positionTitle, positionType: 'อำนวยการ', positionLevel: 'สูง', ...more})
   const governorId = await holder('วิชัย', 'ผู้ว่าราชการจังหวัด (นักปกครอง)', home, {positionType: 'บริหาร'})
   const chiefId = await holder('สมศรี', 'หัวหน้าสำนักงานจังหวัด')
-  /** Proposes a purchase that has waited since 8 January. */
+  /** Submits a purchase for approval, and backdates the request so that it has been pending since 8 January. */
   async function waiting(...how: Parameters<typeof office.proposed>) {
     const paper = await office.proposed(...how)
     await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).where('state', '=', 'current').execute()

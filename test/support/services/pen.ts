@@ -12,8 +12,8 @@ export function paperSignatureActions(t: ExecutionContext, client: Client, paper
     /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return {
     /**
-     * Records the signature. If `second` is given, that user verifies the scan, as is required when the request
-     * concerns the recorder.
+     * Enters the handwritten signature with its scan. If `second` is given, that user then checks the entry against the
+     * scan. This check is required when the request concerns the user who enters the signature.
      */
     async record(outcome: string, signedOn: string, second?: Client) {
       const fields = {signer, outcome, signedOn, version: await versionAt(`${paper}/paper`)}

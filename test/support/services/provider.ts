@@ -141,7 +141,10 @@ export function createCookieBrowser(url: string, cookie = '') {
     go,
     cookies,
     isIn: () => jar.has('mukda_session'),
-    /** Runs the whole sign-on flow as this subject. An empty subject cancels at the provider. */
+    /**
+     * Runs the whole single sign-on flow as the provider's user with the id `subject`. An empty `subject` simulates a
+     * user who cancels at the provider.
+     */
     async signOn(subject: string, from = '/sign-on', stop?: string) {
       const there = await go(from)
       return there.at.origin === url ? there : go(`${there.at.href}?login=${subject}`, undefined, stop)

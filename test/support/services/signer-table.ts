@@ -21,16 +21,19 @@ type SignerForm = {
   /** The files to upload. The default is one scan in the field `scans`. */
   files?: (typeof scan)[]
   /**
-   * The valid signer whom the form offers, by default the governor. If this is the recorder, the test does not expect
-   * the recorder to be rejected.
+   * The authorised signer whom the form suggests, by default the governor. The test normally expects that the user who
+   * fills in the form is rejected as signer. That check is skipped if this user is the authorised signer.
    */
   signer?: Named
   concerned?: Named
-  /** The second person who verifies the entry, if it concerns the recorder. */
+  /** The user who checks the entry against its scan. Needed only if the document concerns the user who enters it. */
   second?: Account
 }
 
-/** A signer test case. `act` is a name in `paperActs`, and `via` distinguishes several forms of one action. */
+/**
+ * A test case for who may be named as the signer of an action that was signed on paper and entered later. `act` is the
+ * action's key in a module's `paperActs`. `via` labels the case if the action has several forms.
+ */
 export type SignerTestCase = {
   act: string
   via?: string
@@ -58,7 +61,8 @@ export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]
       for (const [why, person] of Object.entries(barred)) {
         const sent = await send(person)
         t.is(sent.status, 422, why)
-        // A form may have its own error message for the person concerned.
+        // Accept any error text when the rejected signer is the person whom the document concerns, because some forms
+        // have their own message for that case.
         const expected = `href="#f-${field}">[^<]*${why === 'concerned' ? '' : refusal(why)}`
         t.true(new RegExp(expected).test(sent.text), `${why}: ${extractFormErrors(sent.text)}`)
       }

@@ -1,5 +1,5 @@
 // A local SMTP server with TLS and a password, for one test:
-// const smtp = await withMail(t, deps, client.url)
+// const smtp = await startTestMailServer(t, deps, client.url)
 // await setConfirmedEmail(deps, accountId, 'somchai@example.go.th')
 // const [mail] = await smtp.deliver()
 

@@ -2,7 +2,10 @@ import type {Deps} from '#core'
 import type {Client} from '../app.ts'
 import {sampleFileBytes} from './files.ts'
 
-/** A PDF whose content holds its own name, to look for in the database. */
+/**
+ * Builds a PDF upload whose content includes its file name, so that a test can search the database for either with one
+ * string.
+ */
 export const pdfNamed = (name: string, field = 'files') => ({
   field,
   name,
@@ -18,6 +21,6 @@ export async function isStoredPlain({db}: Pick<Deps, 'db'>, text: string): Promi
 
 export type TrailEvent = {href: string; what: string; who: string}
 
-/** The events of a record that this reader finds in the trail. */
+/** Returns the audit trail events that the client's user can see for the record at `address`. */
 export const readRecordTrail = async (client: Client, subject: string, address: string): Promise<TrailEvent[]> =>
   (await client.getJson(`/trail?subject=${subject}&id=${address.split('/').at(-1)}`)).json().items

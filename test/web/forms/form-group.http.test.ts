@@ -97,7 +97,7 @@ once('a date far from today needs confirmation, even on a custom page that rende
   t.is((await send(asked)).status, 303)
 })
 
-once('a user must confirm new or changed tab-separated text whose columns are ambiguous, but only once', async (t) => {
+once('text with tabs that cannot be split into clear columns needs the user’s confirmation when entered or changed, but not when saved again', async (t) => {
   const {client} = await office(t)
   const path = '/trial/plain/prose'
   const page = await client.get(path)

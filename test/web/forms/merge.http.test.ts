@@ -87,7 +87,7 @@ once('a conflict lists only the field that both users changed, and saving again 
   t.like(record, {process: 'ของฉัน', dueOn: '2027-02-01', remark: 'เพิ่ม'})
 })
 
-once('a decision or a removal gets a conflict instead of being merged if the record has changed', async (t) => {
+once('a form that approves or removes a record returns a conflict after any concurrent change, instead of merging the changes', async (t) => {
   const {client, record, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({process: 'ของเขา'})
   const decided = await client.post('/trial/decide', {...opened, remark: 'อนุมัติ'})
@@ -111,7 +111,7 @@ once('a form that was redisplayed with a field error can still be merged with co
 })
 
 once(
-  'a stale form whose baseline is missing, malformed or from another account gets a plain version conflict',
+  'an outdated form returns a version conflict without merging if the hashes of its original values are missing, malformed or from another account',
   async (t) => {
     const {client, signIn, opened, changeMeanwhile} = await office(t)
     const foreign = (await open(await signIn())).baseline
@@ -125,7 +125,7 @@ once(
   },
 )
 
-once('numbered rows are not merged if both users changed rows', async (t) => {
+once('when two users concurrently edit a form’s numbered rows, the second gets a conflict even if they edited different rows', async (t) => {
   const {client, opened, changeMeanwhile} = await office(t)
   changeMeanwhile({'step-1': 'แทรก'})
   const {status, text} = await client.post('/trial/edit', {...opened, 'step-2': 'แก้'})

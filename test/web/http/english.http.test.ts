@@ -19,7 +19,7 @@ const render = createRenderer(
 )
 const model = {level, count: 0, rows: [{label: level, value: level}]}
 
-quick(test)('an English page translates the terms that it shows, and a Thai page does not', (t) => {
+quick(test)('stored Thai terms, such as position levels, are translated on an English page and left unchanged on a Thai page', (t) => {
   t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
   t.notRegex(render('sample/shown', model, 'th'), /Professional/)
 })

@@ -28,7 +28,7 @@ test('a checkbox is shown as ticked only for the values yes and on', (t) => {
   for (const typed of ['yes', 'on']) t.true(form({agreed: typed}).fields.agreed?.checked)
 })
 
-test('a field that was not sent is shown empty, in the order of the definition', (t) => {
+test('fields without a submitted value are shown empty, and all fields appear in the order in which they were defined', (t) => {
   const {list, fields: byName} = form()
   t.deepEqual(
     list.map(({name}) => name),

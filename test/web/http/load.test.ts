@@ -20,7 +20,7 @@ const answering: Middleware = (ctx) => {
   ctx.body = ctx.path === '/json' ? {page} : page
 }
 
-test('HTML and JSON responses are compressed, with a length that varies between responses', async (t) => {
+test('HTML and JSON responses are compressed, and identical content gets a varying compressed length', async (t) => {
   const url = await served(t, compressionMiddleware(), answering)
   const lengths = new Set<number>()
   for (let time = 0; time < 10; time++) {
@@ -76,13 +76,14 @@ test('while a database cluster recovers from a failure, GET requests wait instea
     },
   )
   const ask = async () => (await fetch(url)).status
-  // A cluster failure becomes visible only once a request is blocked by it.
+  // Start one request before the others, because the server notices a database cluster failure only once a request is
+  // blocked by it.
   const first = ask()
   await begun.promise
   t.deepEqual(await Promise.all([first, ask(), ask()]), [200, 200, 200])
 })
 
-test('a request that has left the load-shedding queue does not block other requests', async (t) => {
+test('a slow request that releases its concurrency slot early does not block other requests', async (t) => {
   const stuck = Promise.withResolvers<void>()
   const begun = Promise.withResolvers<void>()
   const url = await served(t, shedLoad({batch: 1, underWay: 1, waitMs: 20}), async (ctx) => {

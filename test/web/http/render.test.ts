@@ -122,7 +122,7 @@ test('formatting helpers render null as empty, and throw on undefined', (t) => {
   t.throws(() => render('sample/day', {...whole, pay: undefined}, 'th'), {message: /baht/})
 })
 
-test('rendering throws if a model field is used by a bare name that is also a formatting helper', (t) => {
+test('rendering throws if a template refers to a model field whose name clashes with a formatting helper, such as `number`', (t) => {
   t.throws(() => render('sample/bare-word', {number: 3}, 'th'), {message: /number/})
 })
 
@@ -143,7 +143,7 @@ test('a textarea preserves the line breaks of its text', (t) => {
   t.true(page.includes('>\nหนึ่ง\nสอง</textarea>'))
 })
 
-test('`with` blocks and implicit blocks throw, because they would hide a missing name', (t) => {
+test('`with` blocks and blocks named after a model field throw, because they would silently ignore a missing field', (t) => {
   t.throws(() => render('sample/with', {a: {b: 1}}, 'th'))
   t.throws(() => render('sample/block', {person: true}, 'th'))
 })

@@ -9,7 +9,7 @@ const linksOf = (labels: string[], shown: string) =>
   labels.map((label) => ({label, href: label, current: label === shown}))
 
 quick(test)(
-  'the year picker’s arrows link to the nearest available years, and its menu appears only if there are more choices',
+  'the year picker’s arrows link to the nearest available years, and its menu appears only if the arrows do not cover all years',
   (t) => {
     t.like(yearChoice(linksOf(['ปี 2566', 'ปี 2571', 'ปี 2568', 'ปี 2570'], 'ปี 2570')), {
       shown: '2570',

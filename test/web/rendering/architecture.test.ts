@@ -15,7 +15,7 @@ test('no view hand-codes a card header, a fact list, a form’s actions or a tab
   t.deepEqual(viewsWith(/class="(facts|form-actions|tab-panels?)[ "]/), [])
 })
 
-test('a card, a form frame or a notice is hand-coded only if it needs an attribute that the shared part lacks', (t) => {
+test('a template writes its own HTML for a card, form wrapper or notice only if it needs an attribute that the shared component lacks', (t) => {
   const plain = (start: string) => new RegExp(`<(?![^>]* (data-|aria-live|aria-labelledby|tabindex))${start}[ "{]`)
   t.deepEqual(viewsWith(plain('section[^>]* class="card')), ['partials/overview'])
   t.deepEqual(viewsWith(plain('form[^>]* class="form card')), [])
@@ -49,7 +49,7 @@ test('a table is hand-coded only in the listed views, whose rows cannot be defin
   t.deepEqual(viewsWith(/<table class="list/), [...matrices, ...withUnlikeRows, ...barCharts].sort())
 })
 
-test('a record’s history uses the shared partial, unless it has its own title or control', (t) => {
+test('templates show a record’s history with the shared partial, except those that need a custom heading or control', (t) => {
   t.deepEqual(viewsWith(/"layout\.history"\)\}\}\{\{> partials\/timeline/), [
     'audit/paper/show',
     'partials/history',
@@ -68,7 +68,10 @@ test('no line of a template is longer than 140 characters', (t) => {
 const token = /\{\{!--[\s\S]*?--\}\}|\{\{[^}]*\}\}|<\/?[a-z](?:\{\{[^}]*\}\}|[^>])*>|\n *(?=\S)/g
 const opensNothing = /^<(html|input|br|hr|img|meta|link|col|source|wbr)\b|\/>$/
 
-/** The first line that is not indented by two spaces for each element and block around it. */
+/**
+ * Returns the number of a template's first wrongly indented line, or null. A line needs two spaces for each enclosing
+ * HTML element and Handlebars block.
+ */
 function misindentedLine(text: string): number | null {
   const open: string[] = []
   for (const {0: found, index} of text.matchAll(token)) {

@@ -34,19 +34,19 @@ test('template line breaks and indentation are removed, but become a space betwe
   t.is(joinTemplateLines('one{{space}}\n  two{{lineEnd}}\n  three  four'), 'one two\nthree  four')
 })
 
-test('user text keeps its line breaks and spaces inside a shared part', (t) => {
+test('user text keeps its line breaks and spaces inside a shared template component', (t) => {
   const text = 'one\n  two {{space}}'
   t.true(render('{{#card}}\n  <textarea>{{text}}</textarea>\n{{/card}}', {text}).includes(`>${text}<`))
 })
 
-test('a part’s options do not shadow the page’s values of the same name', (t) => {
+test('a template component’s options do not shadow page values of the same name', (t) => {
   t.is(
     render('{{#card "Card" id="card"}}{{title}} {{id}}{{/card}}', {title: 'Page', id: 7}),
     '<section class="card" id="card"><div class="card-header"><h2 class="card-title">Card</h2></div><div class="card-body">Page 7</div></section>',
   )
 })
 
-test('every part escapes its values and its content, once', (t) => {
+test('every template component HTML-escapes its arguments and content exactly once', (t) => {
   const x = '"><x>'
   for (const template of [
     '{{#card x id=x class=x bodyClass=x label=x refresh=x}}{{x}}{{/card}}',
@@ -96,7 +96,7 @@ test('a table’s first column is the row header, and other cells have a data-la
   )
 })
 
-test('columns generated from the model take a row’s cells in order', (t) => {
+test('table columns generated in a loop each show the row’s cell at the same index', (t) => {
   const template = `{{#table rows}}
     {{#rowHeading}}{{group}}{{/rowHeading}}
     {{#column "Name"}}{{name}}{{/column}}
@@ -132,7 +132,7 @@ test('a card polls for updates only while it has a refresh URL', (t) => {
   t.notRegex(render(template, {underWay: false}), /hx-/)
 })
 
-test('an English page translates a stored term in the title of a part', (t) => {
+test('an English page translates a stored Thai term that is used as a template component’s title', (t) => {
   const model = {term: 'จดหมาย', rows: [{}]}
   for (const template of [
     '{{#card term label=term}}{{/card}}',

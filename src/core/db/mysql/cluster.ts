@@ -38,7 +38,10 @@ const appendOnlyTables = new Set([
 
 const firstColumn = (table: string, names: string[]) => names.find((name) => columnsOfTable(table)?.includes(name))
 
-/** Returns the column that is changed and restored to replicate a row lock, if the table has a suitable one. */
+/**
+ * Returns a column of the table that is suitable for a dummy update, if any. Galera replicates writes but not locks, so
+ * a row is locked across the cluster by changing this column and changing it back.
+ */
 export const findLockTouchColumn = (table: string): string | undefined =>
   appendOnlyTables.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
 
@@ -129,8 +132,9 @@ export async function transactWithCommitCheck<T>(
 }
 
 /**
- * Whether the transaction with this receipt committed. Reading is not enough, because the commit may still be
- * replicating. Inserting a row with the receipt's ID ensures that it cannot commit later.
+ * Whether the transaction that inserted this receipt row has committed. A missing row proves nothing, because the
+ * commit may still be on its way from another node. This function therefore inserts a row with the same ID, which
+ * prevents the transaction from committing later.
  */
 const wasCommitted = (db: Kysely<Database>, {id, at}: Receipt): Promise<boolean> =>
   retryDuringFailover(async () => {

@@ -8,8 +8,8 @@ import {buildRowMapper, type CachedSqliteStatement, readRowsAsArrays, type Sqlit
 export type DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
 
 /**
- * The query duration that first enables the reading thread. The thread costs 25 MB, and no query takes this long in a
- * small office.
+ * Slow queries are moved to a worker thread only after some query has taken this long. The thread needs 25 MB of
+ * memory, so a small office, whose queries are all faster, never starts it.
  */
 const startThreadAfterMs = 150
 

@@ -11,9 +11,10 @@ const checkpointInWorker = (file: string): Promise<unknown> =>
   once(new Worker(new URL('./checkpoint.worker.ts', import.meta.url), {workerData: file}), 'exit').catch(() => {})
 
 /**
- * `commit` commits the open transaction of `db`. It first syncs what is already written to the disk, and afterwards
- * copies the log into the database file. Until that is done, no other commit copies the log itself. `settled` resolves
- * when no copying is under way.
+ * Creates the functions that commit a large transaction without blocking the main thread for long. `commit` syncs the
+ * written data to disk, commits, and then starts a checkpoint (copying the write-ahead log into the database file) in a
+ * worker. Automatic checkpoints are suspended until the worker finishes. `settled` resolves when no checkpoint is
+ * running.
  */
 export function createLargeCommitter(db: DatabaseSync, file: string, beforeCommit: () => void) {
   let last = Promise.resolve()

@@ -3,8 +3,8 @@ import type {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 
 /**
- * A transaction with more changed rows than this gets a large commit, because a normal commit would block all requests
- * for seconds.
+ * A transaction that changed more rows than this is committed with `commitLarge`, which does the slow disk work in
+ * other threads. A normal commit would block all requests for seconds.
  */
 const largeCommitRows = 5000
 
@@ -82,8 +82,9 @@ function createWriteQueue() {
 }
 
 /**
- * Manages the transactions of the single writing connection. A change that finishes while others wait leaves the commit
- * to the next one; a change that fails is undone alone. `commitLarge` commits many rows without holding up pages.
+ * Implements group commit on SQLite's single writing connection. If other transactions are queued when a transaction
+ * finishes, its commit is postponed and shared with theirs. A failed transaction is rolled back to its savepoint
+ * without affecting the others. `commitLarge` is used for commits of many rows, so that requests are not blocked.
  */
 export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
   const queue = createWriteQueue()
@@ -108,7 +109,10 @@ export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promi
     rows = 0
   }
 
-  /** Commits the finished changes if no further change is waiting that would commit them. */
+  /**
+   * Commits the transactions that are waiting for a group commit. Does nothing if another transaction is queued,
+   * because that transaction will commit them.
+   */
   async function commitLeft(): Promise<void> {
     if (finished.length > 0 && !queue.awaited()) await commitAll()
   }

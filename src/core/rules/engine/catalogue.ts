@@ -13,7 +13,7 @@ import {
 } from '#core/rules'
 import {readRule} from './read-rule.ts'
 
-/** Rules by id, in the order of their ids, and the subjects they judge. */
+/** The loaded compliance rules, keyed and sorted by ID, and the record types (`subjects`) that they check. */
 export type Catalogue = {rules: ReadonlyMap<string, Rule>; subjects: ReadonlyMap<string, Subject>}
 
 /** A file's path under the rules folder, with `/`, and its text. */

@@ -1,4 +1,5 @@
-// Accepts the facts and rule files of earlier releases, as `released-rules.ts` lists them.
+// Backward compatibility for compliance rules: accepts input data and rule files in the formats of earlier Mukda
+// releases. `released-rules.ts` lists those formats.
 import {
   CatalogueError,
   type CatalogueProblem,
@@ -63,9 +64,10 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
 }
 
 /**
- * Returns the rule with its former conditions if the facts are in a former format, and otherwise the rule unchanged.
- * Renaming the facts would not be enough: the date of the latest act, for example, does not say which year the act was
- * owed for, and a caller would get 'due' where the release answered 'met'.
+ * Chooses the rule conditions that suit the format of the input `facts`. Input in an earlier release's format gets that
+ * release's conditions; other input gets the rule unchanged. Old input cannot simply be converted, because it lacks
+ * information. For example, it gives the date on which a yearly duty was last done, but not for which year, so a result
+ * that used to be 'met' would become 'due'.
  */
 export function adaptRuleToFacts({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
   const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined

@@ -18,8 +18,8 @@ import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} 
 import {buildComparator, ruleOperators} from './operators.ts'
 
 /**
- * An engine that treats every unknown as a fixed value (true or false), with the context of its current run and whether
- * that run met an unknown.
+ * A json-rules-engine instance that replaces every comparison on missing data with one fixed result, true or false. The
+ * type also holds the input of the current run, and whether that run encountered missing data.
  */
 type TwoValuedEngine = {engine: Engine; around: EvaluationContext | null; metUnknown: boolean}
 type EnginePair = {
@@ -140,8 +140,8 @@ const buildReason = (fact: string, operator: string, low: LeafResult, high: Leaf
 })
 
 /**
- * The answers to the version's conditions, in their order. All conditions stand under one `any`, which evaluates every
- * one of them.
+ * Returns the result of each condition of the rule version, in order. The conditions are wrapped in a single `any`
+ * group, because the engine then evaluates them all in one run.
  */
 async function run(side: TwoValuedEngine, context: EvaluationContext): Promise<Answer[]> {
   side.around = context

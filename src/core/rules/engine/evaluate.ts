@@ -74,8 +74,8 @@ export const evaluateByEngine = async (
 }
 
 /**
- * Evaluates a rule with its compiled conditions. This is faster than `evaluateByEngine`, and a test checks that both
- * give the same result.
+ * Evaluates a rule with its compiled conditions. This is faster than `evaluateWithJsonRulesEngine`, and a test checks
+ * that both give the same result.
  */
 export function evaluateByClosures(
   rule: Rule,

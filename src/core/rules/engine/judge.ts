@@ -22,8 +22,9 @@ export type RuleVerdict = {outcome: Outcome; dueOn: Day | null; nextOn: Day | nu
 export const nothingMissing: MissingRuleData = {facts: [], holidayYears: []}
 
 /**
- * The outcome of one version. When `applies` is false, unknowns do not matter. A duty that is not fulfilled is due
- * until the end of its deadline, unless `tooLateWhen` says that it can no longer be fulfilled.
+ * Decides the outcome of one rule version for a record. If the `applies` condition is false, the outcome is
+ * 'not-applicable', even if other data is missing. An unfulfilled duty is 'due' up to and including its deadline,
+ * unless the `tooLateWhen` condition shows that it can no longer be fulfilled.
  */
 export function decideVerdict(
   {period: {version}, around}: PeriodCandidate,

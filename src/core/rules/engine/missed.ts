@@ -23,7 +23,8 @@ export function isPracticeDeparture(rule: Rule, evaluation: Breach): boolean {
   if (!version) return isMarked
   const own = unconfirmedNumbers(rule, version)
   if (own.length > 0) return isMarked || failsOnlyByParameters(own, version, evaluation)
-  // Check whether every number shipped as an office setting has since been confirmed in the legal text.
+  // A number in a rule, such as a count of days, is shipped as an editable setting while it is unverified. Check
+  // whether all such numbers have since been verified against the legal text.
   const settings = rule.file.versions.flatMap((each) => each.settings)
   const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
   return isMarked && (isUnconfirmedCertainty(citation.certainty) || !isFound)
@@ -44,7 +45,8 @@ function failsOnlyByParameters(
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
   const leaves = [applies ?? [], requires].flat().flatMap(listRuleComparisons)
   const passes = (leaf: RuleComparison) => reasons[leaves.indexOf(leaf)]?.holds !== false
-  // A comparison without its own time limit is late only because of the rule's deadline.
+  // A failed comparison that contains no time limit counts as a breach only because the rule's overall deadline has
+  // passed. If that deadline rests on an unconfirmed number, the failure is not known to break the law.
   const mayWait = (leaf: RuleComparison) =>
     usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
   if (applies && !evaluateConditionWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true

@@ -13,8 +13,8 @@ export type RuleOperator = {
   against(type: FactType): FactType
   test(actual: RecordedFactValue, expected: RecordedFactValue): boolean
   /**
-   * Marks a negative comparison. It is false for null, which could mislead, so the rule file must first require the
-   * fact to be `known`.
+   * Marks a negated operator such as `notEqual`. Like other comparisons, it gives false for a null value, which a
+   * rule's author might not expect. A rule file must therefore test the value with `known` before using this operator.
    */
   denies?: true
 }

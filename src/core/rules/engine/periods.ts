@@ -74,9 +74,10 @@ function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: Offic
 }
 
 /**
- * Finds the period that contains the date named by the version's `onDay`. If that date is null or the version names
- * none, the deadline is used, or else the check date. If the date is not recorded, any period might apply, so all are
- * returned once the first has begun.
+ * Finds which period of a rule (a version with its parameter values) applies to a record. The deciding date is the
+ * record's date that the version names in `onDay`. If there is no such date, the deadline decides, or else the check
+ * date. If the deciding date is unknown because nobody recorded it, all periods are returned as candidates, provided
+ * that the earliest has begun.
  */
 export function findPeriodsInForce(
   periods: readonly RulePeriod[],
@@ -115,9 +116,9 @@ function findGoverningDate({period: {version}, around}: PeriodCandidate): Day | 
 }
 
 /**
- * Picks the old version for a subject that falls between two versions. This happens when a new version shortens a
- * deadline: the old deadline is after the old version ended, and the new deadline is before the new version began, so
- * nothing was due under the new version.
+ * Falls back to the older rule version when neither version covers a record. This can happen when a new version
+ * shortens a deadline. For example, the new version starts on 1 March. The old version gives 10 March, when it is no
+ * longer in force, and the new version gives 20 February, when it was not yet in force.
  */
 const findVersionBeforeGap = (candidates: PeriodCandidate[], days: Day[]): PeriodCandidate | undefined =>
   candidates.find(({period: {to}}, place) => {

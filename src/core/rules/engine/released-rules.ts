@@ -73,8 +73,9 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
 }
 
 /**
- * For each rule, the `shippedFingerprint` of editions that state the same duty, numbers and citation with other conditions.
- * An office's confirmation of one of these editions holds for the others.
+ * For each rule, the fingerprints (`shippedFingerprint`) of released editions that are legally equivalent: their
+ * conditions are written differently, but the duty, numbers and citation are the same. An office that has confirmed one
+ * of these editions need not confirm the others.
  */
 export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
   'anti-corruption/disclosure-items-published': ['8e8cd2a5ed88922c', '126fa7a1cdd59b6e'],
@@ -103,12 +104,18 @@ export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
   'public-sector-development/pmqa-score-from-gates': ['571f9856ffd2e2d4', '9aa20732e37fc1ee'],
 }
 
-/** For each rule and parameter, the numbers that were shipped earlier. An import accepts the ranges that these allowed. */
+/**
+ * The parameter values that earlier releases shipped, by rule and parameter. The permitted range of a parameter depends
+ * on its shipped value, so an import also accepts values that were within range in those releases.
+ */
 export const formerNumbers: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
   'public-sector-development/agreement-complete': {days: [0]},
 }
 
-/** How an earlier release evaluated input that the current rule would refuse or leave undecided. */
+/**
+ * An input format that an earlier release accepted for a rule, with the conditions that evaluated it. The current
+ * conditions would reject such input or leave it undecided.
+ */
 export type FormerFacts = {
   subject: string
   /** Input with one of these facts is in the former format. The default is every fact of `subject`. */
@@ -126,8 +133,8 @@ const monthsAfter = (fact: string) => ({than: fact, months: 'months'})
 const doneWithinMonths = (fact: string) => ({all: [known(fact), onOrBefore('asOf', later(monthsAfter(fact)))]})
 
 /**
- * Builds the former conditions of a yearly duty, which checked only the date of the latest act. Each year now has its
- * own result.
+ * Builds the conditions that earlier releases used for a yearly duty. They checked only when the duty was last done,
+ * whereas the current rule checks each year separately.
  */
 const byLatestAct = (subject: string, fact: string): FormerFacts => ({
   subject,
@@ -136,8 +143,8 @@ const byLatestAct = (subject: string, fact: string): FormerFacts => ({
 })
 
 /**
- * Builds the former conditions of a finding's recurring duty, which checked only the latest act. Each interval now has
- * its own result.
+ * Builds the conditions that earlier releases used for a recurring duty on an audit finding. They checked only when the
+ * duty was last done, whereas the current rule checks each interval separately.
  */
 const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
   const next = {than: latest, days: 'days'}
@@ -157,8 +164,8 @@ const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
 }
 
 /**
- * Builds the former conditions of a finding's deadline, which checked the closure date. Completion now has its own
- * date.
+ * Builds the conditions that earlier releases used for a deadline on an audit finding. They compared the deadline with
+ * the date on which the finding was closed, whereas the current rule uses a separate completion date.
  */
 const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
   subject: 'audit-finding',

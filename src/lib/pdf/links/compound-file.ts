@@ -43,7 +43,10 @@ export function removeCompoundFileLinks(file: Buffer): Buffer {
 
 /** Where Word's header locates the tables of fields: for the text, headers, footnotes, comments, endnotes and text boxes. */
 const fieldTableOffsets = [0x11a, 0x122, 0x12a, 0x132, 0x21a, 0x262, 0x272]
-/** INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and INCLUDETEXT. */
+/**
+ * The type codes of Word fields that load external content: INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and
+ * INCLUDETEXT.
+ */
 const linkFieldTypes = new Set([36, 45, 46, 55, 56, 67, 68])
 /** The AUTOTEXT field type, which replaces link fields because LibreOffice prints only its saved result. */
 const autoTextFieldType = 79

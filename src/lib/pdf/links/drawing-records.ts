@@ -9,7 +9,10 @@ import {LinkedContentError} from './linked-content.ts'
 const headerSize = 8
 const propertySize = 6
 const propertyTableTypes = new Set([0xf00b, 0xf121, 0xf122])
-/** The instances of the records for EMF, WMF and PICT, whose pictures are compressed. */
+/**
+ * The values of the record header's 'instance' field that identify EMF, WMF and PICT pictures. These formats are stored
+ * compressed.
+ */
 const metafileInstances = new Set([0x3d4, 0x216, 0x542])
 const propertyIds = {picture: 0x104, pictureName: 0x105, pictureFlags: 0x106, printName: 0x110}
 const pictureFlags = {doNotSave: 4, linkToFile: 8}
@@ -40,7 +43,8 @@ function readProperties(record: Buffer) {
 function removePictureName(record: Buffer): void {
   const properties = readProperties(record)
   const length = record.readUInt32LE(4)
-  // A plausible length tells a real name from bytes of a photograph that resemble a record.
+  // The scan tries every byte position, so image data can look like a record by chance. Treat a property as a file name
+  // only if its length is plausible.
   const maxNameLength = length <= record.length ? length : 0xffff
   const names = properties.filter(
     ({id, isComplex, value}) => id === propertyIds.pictureName && isComplex && value <= maxNameLength,
@@ -70,7 +74,8 @@ function checkMetafile(record: Buffer): void {
   try {
     picture = inflateRawSync(data.subarray(2), {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxInflatedBytes})
   } catch (error) {
-    // If the length is also impossible, these bytes are not a real record.
+    // The data could not be decompressed. If its declared length also exceeds the remaining bytes, it only resembled a
+    // picture record by chance and can be ignored.
     if (record.readUInt32LE(4) > record.length) return
     throw error
   }

@@ -47,7 +47,8 @@ function cleanPart(part: Buffer, depth: number): Buffer {
     const cleaned = cleanPart(content, depth + 1)
     return cleaned.equals(content) ? part : gzipSync(cleaned)
   }
-  // An emptied document is printed from the preview picture that is saved beside it.
+  // Replace an embedded document with empty content, since it may contain links. LibreOffice then prints the preview
+  // picture that is stored with it.
   if (isEmbeddedDocument(part)) return Buffer.alloc(0)
   const xml = readXml(part)
   if (xml !== null)
@@ -64,7 +65,8 @@ function isEmbeddedDocument(part: Buffer): boolean {
   const start = part.toString('latin1', 0, 8)
   if (['PK\x03\x04', '\xd0\xcf\x11\xe0', '{\\rtf', '#EXTM3U'].some((signature) => start.startsWith(signature)))
     return true
-  // Such a part can be read both as a picture and as a document, so it can neither stay nor be emptied.
+  // This part contains a zip archive behind other data, so it could be read as a picture or as a document. Keeping it
+  // could let links through, and emptying it could lose a picture, so the file is rejected.
   if (['PK\x03\x04', 'PK\x01\x02', 'PK\x05\x06'].every((signature) => part.includes(signature)))
     throw new Error('zip file within a part')
   return false

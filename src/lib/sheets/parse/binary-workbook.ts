@@ -94,8 +94,9 @@ function addCells(sheet: WorkSheet, built: SheetBuilder, from1904: boolean): voi
 }
 
 /**
- * Lists the occupied indexes of a sparse array. A damaged file may name column four billion, and `forEach` would
- * iterate that far while its thread cannot be terminated.
+ * Lists the indexes that are set in a sparse array. `forEach` is avoided because it visits every index up to the
+ * highest. A damaged file may put a cell in column four billion, and the worker thread could not be stopped during that
+ * loop.
  */
 const occupiedIndexes = (sparse: readonly unknown[] = []): number[] => Object.keys(sparse).map(Number)
 

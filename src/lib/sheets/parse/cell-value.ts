@@ -21,8 +21,8 @@ export type SheetContext = {
 const maxCached = 10_000
 
 /**
- * Converts the parts of an .xlsx cell to a value. A formula yields its saved result, or a `BadCell` if it was never
- * calculated. A null argument means that the XML element is missing.
+ * Converts the parts of an .xlsx cell to a value. A formula yields its saved result, or an `UnreadableCell` if it was
+ * never calculated. A null argument means that the XML element is missing.
  */
 export function parseXlsxCell(
   type: string | null,

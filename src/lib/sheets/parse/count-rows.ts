@@ -48,8 +48,8 @@ function countFilledRows(xml: string): number {
 }
 
 /**
- * Whether a row's XML certainly has a value. Two different values are required, because one may be the index of the
- * empty shared string.
+ * Whether a row is certainly not empty, judging by its raw XML. Text cells hold an index into the shared string table,
+ * and one index may stand for the empty string. The row therefore counts only if it contains two different values.
  */
 function hasValue(row: string): boolean {
   values.lastIndex = 0

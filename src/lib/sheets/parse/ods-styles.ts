@@ -1,4 +1,5 @@
-// The styles of an OpenDocument spreadsheet, as far as they change what a cell means.
+// Reads those styles of an OpenDocument spreadsheet that affect how a cell's value is interpreted, such as a date
+// format with Buddhist years.
 import {readXmlAttribute} from './xml.ts'
 
 /** An OpenDocument number format. `other` names a format that it delegates to. */

@@ -20,8 +20,9 @@ export function findSeparator(text: string): string | null {
 }
 
 /**
- * Scores a candidate separator, starting at the likely heading line. It counts the lines that are split and those with
- * the most common column count, and uses that column count to break ties.
+ * Scores how likely a character is to be the CSV separator, looking at the lines from the probable heading onwards. The
+ * score rises with the number of lines that the character splits, and with the number of lines that have the most
+ * common column count. The column count itself breaks ties.
  */
 function scoreSeparator(lines: readonly string[], separator: string): number {
   const start = findFirstTableLine(lines, separator)

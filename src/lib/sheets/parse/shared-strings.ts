@@ -21,7 +21,10 @@ export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
   return {strings, struckStrings}
 }
 
-/** Joins the texts of `<t>` elements, except those within `<rPh>`. */
+/**
+ * Creates an XML handler that collects the text of an .xlsx string from its `<t>` elements. Phonetic guides (`<rPh>`)
+ * are skipped.
+ */
 export function textCollector() {
   let collected = ''
   let inText = false

@@ -39,8 +39,9 @@ class HtmlTableParser implements XmlSink {
   #struck = false
   #tables = 0
   /**
-   * The depth of nested tables in a row that already has text, which are read as text of the enclosing cell. In an
-   * empty row, the outer table is treated as mere layout.
+   * How many nested tables are currently being read as plain text of the enclosing cell. A nested table is read that
+   * way if the outer row already has text. Otherwise the outer table is assumed to be page layout, and the nested table
+   * supplies the rows.
    */
   #inner = 0
 

@@ -34,7 +34,10 @@ export async function findWorkbookParts(parts: ZipParts): Promise<WorkbookParts>
 
 const notAWorkbook = () => new Refusal('invalid', {key: 'sheet.otherZip'})
 
-/** The relations of a part (`''` is the package). Targets are full part names; of a type only the last word is kept. */
+/**
+ * Reads the relationships (`.rels`) of a file inside the workbook's zip archive, or of the archive itself for `''`.
+ * Each target is returned as a full path in the archive, and each type URI is shortened to its last segment.
+ */
 async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
   const folder = of.slice(0, of.lastIndexOf('/') + 1)
   const part = `${folder}_rels/${of.slice(folder.length)}.rels`
@@ -58,7 +61,8 @@ async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
 }
 
 /**
- * The part name of a relation's target: from the root when it begins with a slash, otherwise from its source's folder.
+ * Resolves a relationship's target to a path in the zip archive. A target with a leading slash is relative to the
+ * archive's root, and any other target to the folder of the referring file.
  */
 function resolve(folder: string, target: string): string {
   const steps: string[] = target.startsWith('/') ? [] : folder.split('/').filter(Boolean)

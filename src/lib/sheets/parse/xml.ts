@@ -79,7 +79,10 @@ function scanTag(xml: string, start: number, sink: XmlSink): number {
   return end + 1
 }
 
-/** Skips a comment and takes a CDATA section as text; a document type has no place in a workbook. */
+/**
+ * Handles markup that begins with `<!`. A comment is skipped, a CDATA section is read as text, and a DOCTYPE
+ * declaration is rejected.
+ */
 function scanDeclaration(xml: string, start: number, sink: XmlSink): number {
   if (xml.startsWith(comment, start)) return indexAfter(xml, '-->', start)
   const begun = xml.slice(start, start + cdata.length)

@@ -132,8 +132,8 @@ export async function listRemovedPapersAndLedgers(db: Reader, {id, unitId}: {id:
     .where('its.type', 'in', ['audit.ledger.removed', 'audit.engagement.paper-removed'])
     .where('event.subject', 'in', ['Ledger', 'WorkingPaper'])
     .execute()
-  // If no event links a deleted working paper to an engagement, its events are wiped with the last remaining engagement
-  // that it could have belonged to.
+  // For some deleted working papers, the audit trail does not show which engagement they belonged to. Their events are
+  // erased only when the last engagement that could have contained them is destroyed.
   const ofNoOther = await eventSubjects
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .where('event.subject', '=', 'WorkingPaper')

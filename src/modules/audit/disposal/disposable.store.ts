@@ -49,7 +49,10 @@ const isBeingAssessed = sql<boolean>`exists (select 1 from sampled_engagement as
   join quality_assessment on quality_assessment.id = sampled.assessment_id
   where sampled.engagement_id = engagement.id and sampled.dropped = 0 and quality_assessment.completed_on is null)`
 
-/** A subquery for the engagements with an agency's file that a working paper of another engagement uses as evidence. */
+/**
+ * A subquery for the engagements that cannot be destroyed yet, because a file that the audited agency sent for them is
+ * used as evidence in another engagement's working paper.
+ */
 const engagementsSharingEvidence = sql<string>`(select coalesce(finding.engagement_id, document_request.engagement_id, '') from evidence
   join file on file.id = evidence.file_id
   left join document_request on document_request.id = file.subject_id
@@ -84,8 +87,9 @@ async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: s
     .where('startedOn', 'is not', null)
     .execute()
   /**
-   * Whether a consulting engagement is still needed to check independence: an auditor who gave advice may be impaired
-   * in an ongoing audit that began soon after.
+   * Whether a consulting engagement must be kept for independence checks. An auditor who recently advised an agency may
+   * not be independent in auditing it, so the record is kept while any audit that began soon after it is still in
+   * progress.
    */
   const bearsOnIndependence = (row: EngagementTable, endedOn: Day) =>
     isConsulting(row) &&

@@ -36,8 +36,8 @@ import {
 import {listCorrectableLongTermParts} from './plan-parts.ts'
 
 /**
- * Marks a submitted record as approved on paper, and creates its approval request as already approved. The paper act is
- * named `<matter>-approved`.
+ * Records that a document was approved on paper, and creates its approval request as already approved. `matter` is the
+ * type of approval request; the module must have a handler named `<matter>-approved` in its `paperActs`.
  */
 export async function approveFromPaper(
   tx: Tx,
@@ -53,9 +53,10 @@ export async function approveFromPaper(
 type Edition = {id: string; approvedOn: Day | null}
 
 /**
- * Asserts that an edition's approval date lies between the approvals of the earlier and later editions, and not after
- * any date in `since` (such as its publication).
- * @param all the editions, latest first
+ * Asserts that the approval dates of a document's versions stay in order: this version's date must lie between those of
+ * the previous and the next version. It must also not be later than any date in `since`, such as the date of
+ * publication.
+ * @param all the versions, latest first
  * @throws Refusal invalid at `doneOn`
  */
 export function assertApprovalDateOrder(

@@ -28,16 +28,18 @@ const unpublished = {publishedOn: null, publishedLetter: null}
 const verb = 'decision-undone'
 
 /**
- * Builds the alert that the previous edition is back in force. It is needed because the amendment's additions, such as
- * an audit, are dropped without a signature.
+ * Builds an alert saying that the previous edition of a plan or charter is back in force. Withdrawing the approval of
+ * an amendment drops whatever the amendment added, such as an extra audit. Nobody signs for that removal, so the alert
+ * draws attention to it.
  */
 const buildEditionRevertedAlert = (key: string) => ({
   alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}},
 })
 
 /**
- * Returns the date and approver of a plan's earliest approval by an authorised approver, or else of its latest
- * approval. `all` holds the editions, latest first.
+ * Returns the date and approver that count as an annual plan's approval. This is the earliest approval by a person with
+ * the authority to approve. If there is no such approval, the latest approval is used. `all` holds the plan's editions,
+ * latest first.
  */
 export function findEffectivePlanApproval(all: readonly PlanEditionTable[]) {
   const approved = all.filter(({approvedOn}) => approvedOn !== null)

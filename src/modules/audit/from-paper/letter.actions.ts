@@ -91,8 +91,8 @@ export async function recordResponseLetter(
 }
 
 /**
- * Once a finding is verified, accepts only the first letter that reports completion, dated no later than the
- * verification.
+ * Checks a progress letter about a finding whose correction the auditors have already verified. The letter is accepted
+ * only if it is the first to report completion and is dated no later than the verification.
  */
 function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, onDay: Day, percent: number): void {
   if (verifiedOn === null) return

@@ -1,4 +1,5 @@
-// Lists the parts of a plan recorded from paper in which a typing error can be corrected, each with a link to its form.
+// An audit plan that was approved on paper is typed in afterwards, and may contain typing errors. This file lists the
+// parts of such a plan that can be corrected, each with a link to its correction form.
 import type {Translate} from '#core'
 import type {PaperAct} from '#services/from-paper'
 import {listLongTermEditions, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'

@@ -111,8 +111,8 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
 }
 
 /**
- * Locks the plan of a paper entry and loads its editions.
- * @throws Refusal conflict: the entry is not about the latest edition
+ * Locks the annual plan whose approval on paper is recorded in this entry, and loads the plan's editions.
+ * @throws Refusal conflict: the approval is not that of the latest edition
  */
 async function lockLatestEdition(tx: Tx, {subjectId, partId}: PaperRecordTable) {
   const plan = await annualAuditPlans.locked(tx, subjectId, null)
@@ -159,8 +159,8 @@ export const annualPlanApprovedAct: PaperAct = {
     await annualAuditPlans.update(tx, plan, approval)
     await correctEarlierApproval(tx, deps, entry, facts)
   },
-  // The plan's engagements are kept, because the approval may be withdrawn only to re-enter the plan and record the
-  // approval again.
+  // Withdrawing the approval does not delete the audit engagements opened under the plan. The user may just want to
+  // retype the plan and then record the approval again.
   async withdraw(tx, entry, reason) {
     const {plan, edition, earlier} = await lockLatestEdition(tx, entry)
     await withdrawPlanDecision(tx, plan.id, {state: 'draft', reason})

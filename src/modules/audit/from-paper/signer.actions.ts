@@ -1,5 +1,5 @@
-// Checks and records the signer names that audit records store in their own columns: who approved a work programme on
-// paper, and who ordered a plan item.
+// Validates and records two kinds of signer whose names users type into audit records: the person who approved a work
+// programme on paper, and the person who ordered an audit in the annual plan.
 import {type Deps, hasRole, type Tx} from '#core'
 import {buildOfficeAuthority} from '#services/approvals'
 import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'

@@ -106,8 +106,9 @@ export async function restoreTeamMembership(
 }
 
 /**
- * Hands the rest of a schedule slot over to the successor. Warnings about the dates are accepted, because the dates
- * were already scheduled. A clash in the successor's own schedule rejects the handover.
+ * Reassigns the remaining days of an auditor's scheduled fieldwork to the successor. Warnings about the dates need no
+ * confirmation, because these dates were already in the schedule. The handover is rejected if the dates clash with the
+ * successor's own schedule.
  */
 export async function handOverScheduleSlot(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
   requireStillAssigned(await listAuditorSlotsFrom(tx.db, from.officialId, day), id)
@@ -171,7 +172,8 @@ export async function handOverApprovedPlanItem(tx: Tx, {id, from, to, day}: Resp
       await assignTeamMember(tx, engagementId, {officialId, role, fromDay: day})
       role = 'member'
     } catch (error) {
-      // Skips a planned colleague who has left or been barred since the plan was signed.
+      // Skips another auditor named in the plan who can no longer join the team, having left the unit or been barred
+      // from this audit since the plan was signed.
       if (officialId === to?.officialId || !(error instanceof Refusal) || error.kind !== 'invalid') throw error
     }
 }

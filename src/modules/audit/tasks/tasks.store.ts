@@ -237,8 +237,8 @@ const proposedEditions = cachedQuery(
 )
 
 /**
- * Lists the proposed amendments and withdrawals of findings. The chief audit executive gets all, and other auditors
- * those that they could confirm as the second person.
+ * Lists the proposed amendments and withdrawals of findings, which a second person must confirm. The chief audit
+ * executive sees all proposals. Any other auditor sees only the proposals that this auditor may confirm.
  */
 export const listProposedFindingEditions = ({db, ability, accountId}: AuditorTaskContext) =>
   proposedEditions(db, {

@@ -176,9 +176,10 @@ async function sourceReplyTasks(me: AuditorTaskContext): Promise<Task[]> {
 }
 
 /**
- * Builds the tasks for tort cases. A case goes to its auditor in charge. An unopened case goes to its finding's team,
- * or to all auditors if the finding has no engagement. The chief audit executive also gets cases that are unassigned or
- * overdue, or whose auditor is impaired or has left.
+ * Builds the tasks for tort liability cases. A case's task is shown to the auditor in charge. If the case has not been
+ * opened yet, the task is shown to the team that raised the finding, or to all auditors if the finding has no
+ * engagement. The chief audit executive also sees cases that are unassigned or overdue, or whose auditor has a conflict
+ * of interest or has left.
  */
 async function tortTasks(me: AuditorTaskContext): Promise<Task[]> {
   const [open, onTeam] = await Promise.all([listTortSummaries(me.db, me.ability, 'open', me.today), loadTeamCheck(me)])
@@ -192,7 +193,8 @@ async function tortTasks(me: AuditorTaskContext): Promise<Task[]> {
     const hasLeft = auditorId !== null && present?.every(({id}) => id !== auditorId)
     if (!isOwn && !watches && !reassigns && !hasLeft) return []
     const [step, ...otherSteps] = tort.next && hasDamage(tort) ? tortStages[tort.next] : []
-    // Whoever records the first step of a case takes charge of the case.
+    // An unopened tort case has no auditor in charge yet. Permission is checked as if this user were in charge, because
+    // the user who makes the first entry in a case takes charge of it.
     const inCharge = {unitId: tort.unitId, findingId: tort.id, auditorId: tort.caseId ? auditorId : me.officialId}
     const records = isOwn && !reassigns && can(me.ability, 'edit', 'TortCase', inCharge)
     return {

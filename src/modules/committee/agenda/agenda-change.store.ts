@@ -15,7 +15,10 @@ const selectUnseenChanges = (db: Reader, readable: SqlCondition, accountId: stri
     .where(readable)
     .orderBy('agendaChange.id')
 
-/** Lists the changes to a called meeting's agenda that the user may read and has not acknowledged, oldest first. */
+/**
+ * Lists the changes made to a meeting's agenda after the meeting notice was sent, oldest first. Includes only changes
+ * that the user may read and has not acknowledged.
+ */
 export const listUnseenAgendaChanges = (db: Reader, ability: Ability, accountId: string, meetingId: string) =>
   selectUnseenChanges(db, visible(ability, 'read', agendaItemSubject, 'agendaItem'), accountId)
     .where('meeting.id', '=', meetingId)

@@ -19,7 +19,8 @@ export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): s
 /** Builds one task on the Today page for each changed agenda item, describing its latest change. */
 export const agendaChangeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const changes = await listUpcomingAgendaChanges(db, ability, actor.accountId, clock.today())
-  // New attachments to an item that the member has not seen yet are reported as the new item.
+  // If an item was added and then given attachments before the member saw either change, the member is told that the
+  // item is new, not that it has new attachments.
   const displayKind = (change: AgendaChangeTable) =>
     change.kind === 'papers' && changes.some(({itemId, kind}) => itemId === change.itemId && kind === 'added')
       ? 'added'

@@ -49,7 +49,10 @@ export type AgendaItemPageData = DecisionCardData & {
   changes: AgendaChangesNotice
   copies: readonly ItemCopyTable[]
   parties: readonly ItemPartyTable[]
-  /** Secretaries without a seat on the committee whom the item concerns. */
+  /**
+   * The secretaries who are recused from this agenda item because it concerns them, and who are not members of the
+   * committee.
+   */
   keepers: readonly SecretaryRecusalTable[]
   leaders: readonly {leaderId: string; officialId: string}[]
   from: {href: string; number: number; year: number; openedAt: string | null} | null
@@ -152,7 +155,10 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader)
   }
 }
 
-/** Says what a pending item without a proposal is for, and links to the next item that has a proposal. */
+/**
+ * Builds the hint for a pending agenda item that proposes nothing to decide. The hint explains the item's purpose and
+ * points to the next item that has a proposal.
+ */
 function explainMissingProposal({sitting, item, papers}: AgendaItemPageData, t: Translate) {
   if (item.proposal || isMeetingOver(sitting.row) || (item.state !== 'waiting' && item.state !== 'open')) return null
   const later = sitting.items.slice(sitting.items.findIndex(({id}) => id === item.id) + 1)

@@ -66,7 +66,7 @@ function requireWaiting({item}: MeetingItem): void {
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
 }
 
-/** Offers the kinds of matter that this committee may deal with. */
+/** Builds the form's options for the type of an agenda item, limited to the types that this committee may consider. */
 function kindWidget({committeeKind, heldOn}: MeetingRow, t: Translate) {
   const {itemKinds} = committeeRequirementsOn(committeeKind, heldOn)
   return {kind: itemKinds.length > 0 ? {options: buildTranslatedOptions(itemKinds, 'agenda.kind', t)} : null}

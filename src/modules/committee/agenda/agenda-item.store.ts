@@ -25,16 +25,18 @@ export const agendaItems = entity('agendaItem', {
     },
   },
   unlogged: [
-    // The events' types and timestamps already record the status and these times.
+    // These columns are not logged as changes, because the type and timestamp of each audit trail event already give
+    // the item's status and these times.
     'state',
     'openedAt',
     'closedAt',
     'toldOn',
-    // The meeting's event records the presiding member.
+    // Not logged for the item, because the presiding member is logged in the meeting's own history.
     'presiderId',
     // The event records the absentees by name instead.
     'absentees',
-    // An item's origin never changes, and its position matters only for the agenda's layout.
+    // These columns are not logged in the audit trail. An item's origin never changes, and its position matters only
+    // for the agenda's layout.
     'meetingId',
     'committeeId',
     'place',
@@ -67,8 +69,8 @@ export const findVisibleAgendaItem = (
   agendaItems.all(db, ability).where('id', '=', id).where('meetingId', '=', meetingId).executeTakeFirst()
 
 /**
- * The positions of all items, from which their numbers are counted. Nothing else is read of items hidden from the
- * reader.
+ * Lists the position and status of every item on a meeting's agenda, for calculating the item numbers. Includes items
+ * that are hidden from the user, and therefore reads no titles or text.
  */
 export const listAgendaItemPositions = (db: Reader, meetingId: string) =>
   selectItemsInOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn', 'closedAt']).execute()
@@ -78,8 +80,9 @@ export const listAllAgendaItems = (db: Reader, meetingId: string): Promise<Agend
   selectItemsInOrder(db, meetingId).selectAll().execute()
 
 /**
- * Makes a meeting's items visible to members when the notice is sent. The items from which they were carried over
- * become visible too, even if that meeting was cancelled before its notice, because their attachments are still needed.
+ * Makes a meeting's agenda items visible to members when the meeting notice is sent. If an item was carried over from
+ * an earlier meeting, the original item becomes visible too, because members need its attachments. This matters when
+ * the earlier meeting was cancelled before its own notice was sent.
  */
 export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: string): Promise<void> {
   const known = await db
@@ -159,7 +162,10 @@ export async function setAgendaItemParties(
 export const insertAgendaChange = (db: Writer, row: AgendaChangeTable) =>
   db.insertInto('agendaChange').values(row).execute()
 
-/** Changes since the notice to items that the reader may see, the newest first. */
+/**
+ * Lists the changes made to an agenda after the meeting notice was sent, newest first. Includes only items that the
+ * user may read.
+ */
 export const listVisibleAgendaChanges = (
   db: Reader,
   ability: Ability,

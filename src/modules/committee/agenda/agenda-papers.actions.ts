@@ -87,7 +87,8 @@ export async function replaceAgendaAttachment(
   const old = await fileById(tx.db, file)
   if (old?.subject !== agendaItemSubject || old.subjectId !== id) throw notFound()
   if (old.replacedBy) throw conflict('pack.problem.replaced')
-  // Not allowed after a carry-over, because the later item's own copy of the file would stay uncorrected.
+  // An attachment cannot be replaced once its item has been carried over to a later meeting. The later item has its own
+  // copy of the file, which would stay uncorrected.
   if ((await listLaterCarriedItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {

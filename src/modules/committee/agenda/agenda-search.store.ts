@@ -45,8 +45,8 @@ export const agendaItemSearchSource = createIndexedSource({
 })
 
 /**
- * Returns the index of the first page that contains the most search terms, or -1. A term that spans two pages counts
- * for the first.
+ * Returns the index of the page that contains the most search terms, or -1 if no page matches. In a tie the earliest
+ * page wins. A term that runs across a page break belongs to the page on which it starts.
  */
 function findBestMatchingPage(pages: readonly string[], words: readonly string[]): number {
   const keys = pages.map(toFileSearchKey)

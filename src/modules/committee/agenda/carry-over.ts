@@ -40,8 +40,9 @@ export async function carryOverAgendaItems(
 }
 
 /**
- * Copies private notes and moves questions to a carried-over item. Both are accessed only through the item, so recused
- * members see neither. No events are recorded, because they would reveal who made notes.
+ * Copies members' private notes, and moves their questions, to the item that continues an agenda item at a later
+ * meeting. Notes and questions can be read only through their item, so recused members see neither. No audit trail
+ * events are recorded, because they would reveal who made notes.
  * @returns whether anything was copied or moved
  */
 export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {

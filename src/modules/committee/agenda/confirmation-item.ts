@@ -66,8 +66,9 @@ export async function withdrawMinutesConfirmations(tx: Tx, earlier: MeetingTable
 }
 
 /**
- * Updates upcoming agendas after a meeting was recorded from paper, corrected or withdrawn. An agenda confirms the
- * minutes of a paper meeting only if that is the most recent meeting before it.
+ * Updates the items that confirm minutes on upcoming agendas, after a past meeting was entered from paper minutes,
+ * corrected or withdrawn. Paper minutes are put up for confirmation only if they belong to the last meeting held before
+ * the upcoming one.
  */
 export async function syncPaperMinutesConfirmations(tx: Tx, {committeeId}: MeetingTable): Promise<void> {
   for (const meeting of await listUnstartedMeetings(tx.db, committeeId)) {

@@ -28,7 +28,9 @@ export async function listItemDeferrals(db: Reader, item: AgendaItemTable, t: Tr
   return deferrals
 }
 
-/** The notes of earlier discussions that this reader may see. */
+/**
+ * Lists the discussion notes from earlier meetings that deferred this agenda item, as far as the user may read them.
+ */
 export async function listEarlierDiscussionNotes(
   db: Reader,
   item: AgendaItemTable,
@@ -43,8 +45,9 @@ export async function listEarlierDiscussionNotes(
 }
 
 /**
- * Lists the members' questions that were carried over with an item, which are those older than the item. The list does
- * not change when they are answered or carried over again.
+ * Lists the questions that members asked about an agenda item before it was carried over to this meeting. They are
+ * recognised by being older than the item. A question stays in the list even if it is answered or moves on to a still
+ * later meeting.
  */
 export async function listCarriedOverQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
   if (item.carriedFrom === null) return []

@@ -44,8 +44,8 @@ export async function enclosureDownloadName(db: Reader, file: FileTable, name: s
   )
   if (secrecy === 'open' && !file.sealed) return itemNumber ? `${place} ${name}` : name
   const meeting = orNotFound(await meetingById(db, meetingId))
-  // A non-secret item's file is encrypted if the item is or was secret at another meeting. Its name then shows no
-  // secrecy level.
+  // A file can be encrypted although its agenda item is not secret, namely when the same item is or was secret at
+  // another meeting. The download name then shows no secrecy level.
   const mark = secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${secrecy}`)
   return asFileName(formatSecretDocumentTitle(place, mark, meeting) + extname(name))
 }

@@ -13,7 +13,10 @@ import {listAgendaItemPositions, listVisibleAgendaItems} from './agenda-item.sto
 import {agendaItemPath, agendaItemSubject, enclosureNumber, numberAgendaItems} from './agenda-item.ts'
 import {hasWaitingEnclosures} from './papers.store.ts'
 
-/** Links to the minutes that these items are to confirm, but that are not in the pack because they were not sent. */
+/**
+ * Lists the earlier minutes that these agenda items are to confirm but that have not been sent to the members yet, and
+ * are therefore missing from the meeting pack. Each entry has a hyperlink to its meeting.
+ */
 export async function listUnsentMinutesLinks({db}: Deps, items: readonly AgendaItemTable[], t: Translate) {
   const links = []
   for (const id of items.flatMap((item) => meetingIdToConfirm(item) ?? [])) {

@@ -9,7 +9,10 @@ import type {ItemCopyTable} from './tables.ts'
 
 type ItemInMeeting = {row: MeetingRow; item: AgendaItemTable}
 
-/** The register of copies on the item's page; null if the item was never secret. */
+/**
+ * Builds the card that lists the numbered copies of a secret agenda item's documents and who received each. Returns
+ * null if the item is not secret and has no copies.
+ */
 export function itemCopiesCard({row, item}: ItemInMeeting, copies: readonly ItemCopyTable[]) {
   if (item.secrecy === 'open' && copies.length === 0) return null
   const path = itemCopiesPath(item)

@@ -3,8 +3,8 @@ import {agendaItemSubject} from './agenda-item.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 /**
- * The numbered copies of secret items. Events identify a copy in the field `copies`, which only the item's editors can
- * see.
+ * The numbered copies of secret agenda items' documents. In the audit trail, the details of a copy go into the event
+ * field `copies`, which only users who may edit the item can see.
  */
 export const itemCopies = withEvents('itemCopy', {
   subject: agendaItemSubject,

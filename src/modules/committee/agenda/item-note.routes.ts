@@ -40,8 +40,8 @@ async function writeNote(
     was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
   if (!isUnchanged) throw noteConflict()
   const textSealed = text === null ? null : encryptItemNote(keys, text)
-  // A carried-over item has the same note on each of its agendas. A note that differs predates the copying of notes,
-  // and is left unchanged.
+  // An item that was carried over appears on several agendas, and the user's note is saved on each of them. If the note
+  // on another agenda has different text, it was written before Mukda began to copy notes, and is left unchanged.
   for (const {id} of [
     ...(await listEarlierCarriedItems(tx.db, item)),
     item,

@@ -27,7 +27,10 @@ export const loadRequestedAgendaItem = async (ctx: Ctx, deps: Deps) =>
 export const loadEditableAgendaItem = async (ctx: Ctx, deps: Deps) =>
   withItem(ctx, deps, await requireEditableMeeting(ctx, deps))
 
-/** Loads the meeting and agenda item in the URL for editing, with the state of the sitting. */
+/**
+ * Loads the meeting and agenda item in the URL for editing, together with the meeting's current attendance, recusals
+ * and resolutions.
+ */
 export async function loadItemWithSitting(ctx: Ctx, deps: Deps) {
   const {row, item} = await loadEditableAgendaItem(ctx, deps)
   return {row, item, sitting: await loadLiveMeeting(deps, row, ctx.state.caller)}
@@ -45,8 +48,8 @@ export const agendaItemForms = (router: Routes, deps: Deps, messages: string) =>
 export const itemTitleAsLead = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
 
 /**
- * Redirects to a saved agenda item. A secretary who entered their own name as a party has just lost access to it, and
- * is redirected to the meeting with an explanation.
+ * Redirects to an agenda item after it was saved. A secretary who listed themselves among the people whom the item
+ * concerns can no longer read the item, and is redirected to the meeting with an explanation.
  */
 export async function redirectToSavedItem(
   ctx: Ctx,

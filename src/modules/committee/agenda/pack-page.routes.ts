@@ -33,8 +33,9 @@ export function packPageRoutes(router: Routes, deps: Deps): void {
 type PageQuery = {meetingId: string; labels: PageLabels; page: string | null}
 
 /**
- * Returns the address of a page of the meeting pack, or a message that explains why it is unavailable. For a withheld
- * item the message reveals only the item's number, as the user's pack does.
+ * Returns the URL of a page of the meeting pack, or a message that explains why the page is unavailable. If the page
+ * belongs to an agenda item that is hidden from the user, the message gives only the item's number, which the user's
+ * own copy of the pack also shows.
  */
 async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}: PageQuery): Promise<string | Message> {
   if (labels.size === 0) return {key: 'pack.page.unnumbered'}

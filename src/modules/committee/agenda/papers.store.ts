@@ -68,7 +68,10 @@ export const listPendingCarriedItems = (db: Reader) =>
     .where('meetingId', 'in', db.selectFrom('meeting').select('id').where('state', 'in', ['draft', 'called', 'open']))
     .execute()
 
-/** Finds the proposal from which this item was created, if the proposal included its source record's attachments. */
+/**
+ * Finds the request by which a department proposed this agenda item. Returns it only if the department chose to send
+ * the attachments of the underlying record along.
+ */
 export const findOfferWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
   db
     .selectFrom('agendaOffer')
@@ -121,8 +124,8 @@ export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
   0
 
 /**
- * Reserves an enclosure's number, so that the other enclosures keep the numbers that members already have. Call this
- * before withdrawing the enclosure.
+ * Marks an enclosure's number as unused, so that the following enclosures are not renumbered after members have
+ * received the agenda. Call this before withdrawing the enclosure.
  */
 export async function leaveEnclosureGap(db: Writer, itemId: string, fileId: string): Promise<void> {
   const item = await agendaItemById(db, itemId)

@@ -79,7 +79,8 @@ async function syncMemberRecusals(
 ): Promise<boolean> {
   const conflicts = await findInterestConflicts(tx, seats, parties)
   const known = await listItemRecusals(tx.db, [item.id])
-  // A declaration that the member retracted does not override a conflict found in the records.
+  // A member who declared an interest and then retracted the declaration is still recused automatically if the
+  // personnel records show a conflict of interest.
   const settles = (row: RecusalTable, ground: string) =>
     row.liftedAt === null || (row.ground === ground && row.declaredBy === null)
   const fresh = conflicts.filter(

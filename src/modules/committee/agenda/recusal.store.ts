@@ -26,8 +26,8 @@ export const insertRecusals = (db: Writer, rows: RecusalTable[]) => db.insertInt
 const managementPositionTypes = ['บริหาร', 'อำนวยการ']
 
 /**
- * Finds those of `officialIds` who hold a management position in the unit of one of `others`. This only suggests that
- * they are superiors, which a person must judge.
+ * Finds the officials in `officialIds` who hold a management position in the same unit as an official in `others`. Such
+ * a manager may be that official's superior, but a user must decide whether this is so.
  */
 export async function findPossibleSuperiors(
   db: Reader,

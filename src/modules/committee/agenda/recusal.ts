@@ -19,7 +19,7 @@ export const recusalMethods = ['declared', 'challenged'] as const
 export const isRecusalActive = ({kept, liftedAt}: Pick<RecusalTable, 'kept' | 'liftedAt'>): boolean =>
   kept === 0 && liftedAt === null
 
-/** A member, or a secretary without a seat. */
+/** A person who can be recused from an agenda item: a committee member, or a secretary who is not on the committee. */
 export type RecusablePerson = Pick<Seat, 'id' | 'officialId' | 'accountId' | 'name'>
 
 /**

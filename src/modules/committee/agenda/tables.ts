@@ -12,9 +12,9 @@ declare module '#core' {
 }
 
 /**
- * Records that the enclosure `fileId` was copied from a file attached to an answer to the committee. The row remains if
- * the secretary withdraws the enclosure, so that the file is not copied again. `prefix` starts the copy's name and
- * identifies who answered.
+ * Records that the agenda enclosure `fileId` is a copy of a file that someone attached when answering a committee's
+ * task or letter. The row remains if the secretary withdraws the enclosure, so that the file is not copied again.
+ * `prefix` names the person or unit that answered, and is put in front of the copy's file name.
  */
 export type AnswerCopyTable = {fileId: string; itemId: string; originalId: string; prefix: string}
 

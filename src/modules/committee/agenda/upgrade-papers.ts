@@ -44,8 +44,9 @@ async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promi
 }
 
 /**
- * Copies the earlier item's attachments to a carried-over item, once. Looks further back if that item never received
- * them, and skips files that were attached again manually.
+ * Copies attachments to an agenda item from the earlier item that it continues, unless this was done before. If the
+ * earlier item was itself carried over without its attachments, they are taken from the item before that. Files that a
+ * user has already attached again are skipped.
  * @returns whether any file was copied
  */
 async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
@@ -53,7 +54,8 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
   const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
   const fileKey = (file: (typeof own)[number]) => `${file.size} ${readFileName({keys}, file)}`
   const missing: typeof own = []
-  // Files copied from answers are skipped. They are copied from the answers again, which may have changed.
+  // Skips enclosures that came from answers to the committee's tasks and letters. Those answers may have changed, so
+  // their files are copied afresh from the answers themselves.
   const ofAnswers = (await listAnswerCopies(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
   for (const {id} of await listEarlierCarriedItems(tx.db, item)) {
     const attachments = currentFiles(await filesOfRecord(tx.db, agendaItemSubject, id))

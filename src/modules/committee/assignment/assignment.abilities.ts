@@ -5,7 +5,10 @@ import {assignmentHeadRoles, assignmentUnitRoles, oversightLetterSubject, resolu
 
 declare module '#core' {
   interface Permissions {
-    /** `answerSecret` is needed as well if the task comes from a secret item. */
+    /**
+     * Reporting on a task requires `answer`. If the task comes from a secret agenda item, it also requires
+     * `answerSecret`.
+     */
     ResolutionTask: 'answer' | 'answerSecret'
     OversightLetter: 'answer'
   }
@@ -19,8 +22,9 @@ const ownTasksKey = 'committee.own-tasks'
 const closedItemsKey = 'committee.closed-items'
 
 /**
- * Loads the IDs of a user's own resolution tasks, and of the items closed to them, into their permissions. The Today
- * page then needs no query for the many officials without tasks.
+ * Loads two lists of IDs into a user's permissions: the resolution tasks assigned to the user, and the agenda items
+ * from which the user is excluded. The Today page can then skip its task query for the many officials who have no
+ * tasks.
  */
 export const loadAssignmentAccessLists: LoadActorLinks = async (db, actor, day) => {
   const own = actor.officialId === null ? [] : await listOfficialTaskIds(db, {officialId: actor.officialId, day})

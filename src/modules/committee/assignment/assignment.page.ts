@@ -38,8 +38,9 @@ export const assignedLetterBadge = ({answeredOn, dueOn}: AssignedLetter, reader:
 export const assignmentCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
 
 /**
- * The user's access to an assignment, and its files. `reached` names the people who see it on their Today page, and is
- * null unless the user is the secretary.
+ * What the user may do with a task or letter that a committee assigned, and the files attached to its answer. `reached`
+ * lists the names of the people who see the assignment on their Today page. It is null unless the user is the
+ * committee's secretary.
  */
 type AssignmentAccess = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: FileView[]}
 

@@ -1,4 +1,5 @@
-// The pages and forms of a task or a letter, for its owner or for somebody of the committee.
+// The pages and forms for a task that a committee assigned or a letter that it sent. They are used by the person who
+// must answer, and by the committee.
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {findAccountActor} from '#services/accounts'

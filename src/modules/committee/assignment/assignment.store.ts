@@ -29,9 +29,9 @@ const taskAccessConditions = (ability: Ability): TaskAccess => ({
 })
 
 /**
- * Builds a query for the tasks that the user may answer. It excludes tasks from a complaint case or inquiry, which only
- * authorised people may access. It also excludes secret tasks recorded from paper, because they repeat the resolution
- * and that meeting's recusals are unknown.
+ * Builds a query for the resolution tasks that the user may answer. Tasks from a complaint case or inquiry are
+ * excluded, because only authorised people may access them. Secret tasks from a meeting that was entered from paper
+ * minutes are excluded too: their text repeats the secret resolution, and Mukda does not know who was recused from it.
  */
 const ownedTasks = (db: Reader, {owned, secret, heard}: TaskAccess) =>
   allTasks(db)
@@ -145,8 +145,8 @@ export const accountsOfOfficial = (db: Reader, officialId: string) =>
     .execute()
 
 /**
- * The record types of tasks and oversight letters. They exist only to own the answers' files. All other events are in
- * the history of the resolution or project.
+ * Registers resolution tasks and oversight letters as record types, only so that files can be attached to their
+ * answers. All other changes to them are logged in the history of their resolution or project.
  */
 export const assignmentRecords: Record<string, RecordKind> = {
   [resolutionTaskSubject]: {

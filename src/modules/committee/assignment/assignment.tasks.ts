@@ -44,8 +44,9 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
 })
 
 /**
- * Lists the user's open tasks and unanswered letters. A secretary also gets overdue letters, because their addressee
- * may have no account. The secretary's overdue resolution tasks are counted elsewhere.
+ * Lists the committee tasks and letters that the user still has to answer. A committee's secretary also sees the
+ * letters whose answer is overdue, because the addressee may have no account in which to be reminded. Overdue
+ * resolution tasks are reported to the secretary by another task source.
  */
 export const assignmentTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([

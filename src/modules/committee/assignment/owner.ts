@@ -21,8 +21,9 @@ export async function listOpenProvinceUnits(db: Reader, unitId: string) {
 }
 
 /**
- * A resolved owner name. `problems` reports that several officials have that name. A task recorded from paper then
- * stays without a linked owner, because the ambiguity cannot be resolved.
+ * The result of matching a task owner's name to a unit or official. `problems` has an error if several officials share
+ * the name. For a task copied from paper minutes, such a name is stored as plain text, because Mukda cannot tell which
+ * official was meant.
  */
 type ResolvedOwner = {owner: TaskOwnerIds & {who: string}; problems: Problem[]}
 
@@ -108,8 +109,8 @@ export async function createTaskOwnersResolver(
    * body's name may contain a comma.
    */
   async function listed(who: string): Promise<FoundOwners[]> {
-    // The correction form joins the current owners' names, so these are matched first and split exactly as they were
-    // joined.
+    // The correction form is prefilled with the current owners' names, separated by commas. A name may itself contain a
+    // comma, so these known names are recognised first, before the rest is split.
     const names = current.length > 1 ? listTaskOwnerNames(current) : []
     const first = names.find((name) => who.startsWith(`${name}, `))
     if (first) return [await named(first), ...(await listed(who.slice(first.length + 2)))]
@@ -126,8 +127,9 @@ export async function createTaskOwnersResolver(
     const ticked = units.filter(({id}) => agencies.includes(id))
     if (ticked.length < new Set(agencies).size) problems.push(problemAt('agencies', 'form.choiceUnknown'))
     const all = [...found.flatMap((each) => each.owners), ...ofUnits(ticked, null)]
-    // An owner who is named twice is assigned to the largest group, because that group's name must be dropped if the
-    // owner is removed.
+    // An owner may be named twice, for example by name and through the group 'all districts'. The owner is then stored
+    // as a member of the largest such group. If the owner is removed later, that group is known to be incomplete and
+    // its name is no longer used.
     const sizeOf = ({groupName}: TaskOwner) => unitKindsByGroup.get(groupName ?? '')?.length ?? 0
     all.sort((a, b) => sizeOf(b) - sizeOf(a))
     return {owners: all.filter((one) => all.find((other) => isSameOwner(one, other)) === one), problems}

@@ -12,7 +12,8 @@ export const chairPower = (typing: RecordingContext, committeeIds: string[], uni
   async holders(day) {
     const {db, clock} = typing
     const seats = await listCommitteeMembersOn(db, committeeIds, day)
-    // The recorded membership starts after that date, so it cannot show who presided.
+    // The committee has members today but none on record for the meeting's date. Its member list was therefore entered
+    // only from a later date, and cannot show who chaired that meeting.
     if (seats.length === 0 && (await listCommitteeMembersOn(db, committeeIds, clock.today())).length > 0) return []
     const members = seats
       .flatMap((seat) => (seat.counted ? [seat, seat.standIn ?? []].flat() : []))
@@ -27,8 +28,8 @@ export const chairPower = (typing: RecordingContext, committeeIds: string[], uni
 })
 
 /**
- * Returns the name of the member in the first of these capacities that is filled on `day`. Returns null if several
- * members have that capacity.
+ * Returns the name of the person who holds a role on a committee, such as chair, on `day`. The roles in `capacities`
+ * are tried in order, and the first that has a holder is used. Returns null if several people hold that role.
  */
 export async function findSeatHolderName(db: Reader, committeeId: string, capacities: string[], day: Day) {
   const byCapacity = Map.groupBy(await listCommitteeMembersOn(db, [committeeId], day), ({capacity}) => capacity)

@@ -4,8 +4,9 @@ import table from '#rules/parameters/committee-kinds.json' with {type: 'json'}
 import type {Day, Lang} from '#thai'
 
 /**
- * The minimum (`least`) and maximum (`most`, null if unlimited) number of seats in one capacity. A secretary has a
- * seat, but counts neither as a member nor towards the quorum.
+ * The minimum (`least`) and maximum (`most`, null if unlimited) number of people that a committee must have in one
+ * role, such as chair or expert. A secretary is listed as a role, but is not a member and is not counted towards the
+ * quorum.
  */
 type Seat = {capacity: string; least: number; most: number | null}
 

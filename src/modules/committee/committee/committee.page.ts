@@ -110,7 +110,9 @@ function describeTermRules({kind: {termYears}, law}: CommitteeDetails, day: Day,
   ]
 }
 
-/** The seats of one capacity, with the number the law requires. */
+/**
+ * The people who hold one role on the committee, such as expert, with the number that the law requires in that role.
+ */
 function buildCapacityGroup(count: SeatCount, keeps: string | null, {t}: PageReader) {
   const {capacity, least, most, have, state} = count
   const wanted =

@@ -1,4 +1,4 @@
-// The facts about committees that the rules look at, read for many committees at once.
+// Loads the data about committees that the compliance rules check, for many committees at once.
 import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {pluckIds, readJson} from '#lib'
@@ -99,7 +99,10 @@ const maxOrZero = (numbers: readonly number[]): number => Math.max(0, ...numbers
 
 const toEvaluatedKind = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
 
-/** Finds the vacancy of the current term that took longest to fill. Only office-defined rules use these facts. */
+/**
+ * Finds the vacancy in the committee's current term that took longest to fill. No built-in compliance rule uses this
+ * value, but rules that an office defines itself can.
+ */
 function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
   const refills = seats.flatMap(({replacesId, fromDay}) => {
     const {endedOn, toDay} = seats.find(({id}) => id === replacesId) ?? {}

@@ -18,7 +18,8 @@ export const committees = entity('committee', {
   name: 'name',
   page: {label: 'committee.one', table: 'committee', href: committeePath},
   as: {kind: 'committeeKind'},
-  // The event already stores this value as its reason.
+  // `closedReason` is left out of the changes logged in the audit trail, because the same text is logged as the event's
+  // reason.
   unlogged: ['closedReason'],
 })
 

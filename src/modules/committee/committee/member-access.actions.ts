@@ -19,8 +19,8 @@ import {
 const role = 'committee-member'
 
 /**
- * Grants access to everybody who is a member today and ends it for those who no longer are.
- * @returns the names in the seats whose access changed
+ * Gives today's members access to their committee's records, and revokes the access of former members.
+ * @returns the names of the members, or of the ex officio positions, whose access changed
  */
 export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Promise<string[]> {
   const {id, unitId, name} = committee
@@ -43,7 +43,8 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
   for (const seat of seats) {
     const accountId = wanted.get(seat.id) ?? null
     const grantId = grants.get(accountId ?? '') ?? null
-    // An external member's seat keeps the account that was entered for it.
+    // For a member from outside the personnel register, the account was entered by hand, so it is never overwritten
+    // here.
     const isNamed = deriveSeating(seat).way === 'person'
     if (grantId === seat.grantId) continue
     await setSeatAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})

@@ -1,4 +1,4 @@
-// Writes seats and finds people who may be given one.
+// Stores committee memberships, and searches for officials who can be appointed as members.
 
 import {sql} from 'kysely'
 import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
@@ -16,12 +16,14 @@ export const committeeMembers = withEvents('committeeMember', {
   as: {name: 'member', capacity: 'seatCapacity', fields: 'expertIn'},
   lists: ['fields'],
   unlogged: [
-    // The logged name already identifies the person or position, and access changes have their own events.
+    // These columns are not logged in the audit trail. The member's name, which is logged, already identifies the
+    // person or position, and changes of access have their own events.
     'positionId',
     'office',
     'officialId',
     'grantId',
-    // The event records these as the predecessor's name, the last day and its reason.
+    // These columns are logged in another form: as the predecessor's name, the member's last day, and the event's
+    // reason.
     'replacesId',
     'endedOn',
     'endedReason',
@@ -149,8 +151,9 @@ export const selectSeatsByHolder = (db: Reader, {officialId, accountId}: Respons
     .where((is) => is('seat.officialId', '=', officialId).or('seat.accountId', '=', accountId ?? ''))
 
 /**
- * Lists the seats to hand over when someone leaves: those held by name and without a successor, including seats that
- * the departure has already vacated.
+ * Lists the committee seats that need a successor when a person leaves. These are seats to which the person was
+ * appointed by name, not ex officio, and for which no successor is recorded. Seats that are already vacant because the
+ * person left are included.
  */
 export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, day: Day) =>
   selectSeatsByHolder(db, holder)

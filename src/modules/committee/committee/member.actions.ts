@@ -160,8 +160,9 @@ async function lockActiveSeat(tx: Tx, committeeId: string, id: string, version: 
 }
 
 /**
- * Moves the predecessor's end date to the successor's corrected start date. This applies only to an end without a
- * reason, which the succession set automatically.
+ * When a successor's start date is corrected, moves the predecessor's end date to match. This is done only if the end
+ * date was set automatically by appointing the successor. Such an end has no stored reason, unlike one that a user
+ * entered.
  */
 async function movePredecessorsEnd(tx: Tx, seat: CommitteeMemberTable, fromDay: Day): Promise<void> {
   if (seat.replacesId === null || seat.fromDay === fromDay) return
@@ -235,8 +236,9 @@ function requireNotWithdrawn({fromDay, endedOn}: CommitteeMemberTable): void {
 }
 
 /**
- * Withdraws a membership that was entered by mistake. The row is kept, so that recusals still apply if the person is
- * appointed again, and secret copies must still be returned.
+ * Withdraws a committee membership that was entered by mistake. The database row is kept for two reasons: the person's
+ * recusals must still apply after a new appointment, and copies of secret documents issued to the person must still be
+ * returned.
  * @throws Refusal conflict: the member has attended a meeting
  */
 export const memberWithdrawal = committeeMembers.withdrawal({
@@ -248,7 +250,8 @@ export const memberWithdrawal = committeeMembers.withdrawal({
     const seats = await listCommitteeSeats(tx.db, [committee.id])
     const predecessor = seats.find((each) => each.id === seat.replacesId)
     const successor = seats.find(({replacesId}) => replacesId === seat.id)
-    // Restores the predecessor's membership if this succession ended it automatically, which leaves no reason.
+    // Restores the predecessor's membership if it was ended automatically by the appointment that is being withdrawn.
+    // An automatic end is recognised by having no `endedReason`.
     if (predecessor?.endedReason === null) await committeeMembers.update(tx, predecessor, {endedOn: seat.endedOn})
     if (successor) await committeeMembers.update(tx, successor, {replacesId: seat.replacesId})
     await deleteMemberReplies(tx.db, seat.id)

@@ -16,9 +16,9 @@ import type {CommitteeMemberTable} from '../tables.ts'
 import {compareSeats, countsAsMember, findExOfficioOffice, isSeatOccupiedOn, officeCapacities} from './member.ts'
 
 /**
- * A seat with its holder on a date. `name` is null if the position is vacant and nobody acts in it. `counted` is true
- * for a voting member, and false for a secretary. `accountId` is null for a holder without an account. `standIn` acts
- * for the position's holder during an absence.
+ * A committee seat with the person who holds it on a date. `name` is null for an ex officio seat whose position has
+ * neither a holder nor an acting holder. `counted` is true for a voting member, and false for a secretary. `accountId`
+ * is null if the person has no account. `standIn` is the person who deputises while the position's holder is absent.
  */
 export type SeatWithHolder = {
   id: string
@@ -166,12 +166,12 @@ function resolveHolder(seat: SeatRow, {posts, governors, offices, acting, people
   }
 }
 
-/** The ids of the official who holds an office, and of the one who acts in it. */
+/** The IDs of the official who holds an office, such as governor, and of the official who is its acting holder. */
 type InOffice = {holder: string | undefined; actor: string | undefined}
 
 /**
- * Loads the holder and acting holder of the seats' offices, keyed by office and province. They come from the personnel
- * register, so they need no account.
+ * Loads the holder and acting holder of each office, such as governor, that has an ex officio seat. The result is keyed
+ * by office and province. The people are read from the personnel register, so they need not have user accounts.
  */
 async function loadOfficeHolders(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Map<string, InOffice>> {
   const found = new Map<string, InOffice>()
@@ -199,7 +199,7 @@ async function loadGovernorAccounts(
   return new Map(rows.flatMap(({scopeId, accountId}) => (scopeId ? [[scopeId, accountId] as const] : [])))
 }
 
-/** The account of whoever acts for the head of a unit, by unit. */
+/** Loads the account of each unit's acting head, keyed by unit. */
 async function loadActingHeadAccounts(db: Reader, unitIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (unitIds.length === 0) return new Map()
   const rows = (await mandatesBetween(db, [...new Set(unitIds)], day, day)).filter(

@@ -1,4 +1,5 @@
-// A seat on a committee: in which capacity somebody sits, and for how long.
+// Definitions for a seat on a committee: the member's role (called capacity), such as chair or expert, and the period
+// of membership.
 
 import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
@@ -69,7 +70,10 @@ export const exOfficioOffices = [
 export const findExOfficioOffice = (value: string | null | undefined) =>
   exOfficioOffices.find(({office}) => office === value)
 
-/** How a seat is filled. */
+/**
+ * How a committee seat is filled. `way` says whether it goes to a named official, the holder of a position or an
+ * external person. `capacity` is the role on the committee, such as chair.
+ */
 export type Seating = {way: MemberSource; capacity: string}
 
 /** Parses how a seat is filled and its capacity from form input. Returns null unless both are valid. */

@@ -1,4 +1,4 @@
-// Finds the form that resolves a compliance result about a committee's members.
+// Finds the form in which a user can fix a breach of a compliance rule about a committee's members.
 import {rowById} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'

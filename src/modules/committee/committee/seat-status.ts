@@ -44,8 +44,9 @@ export function listSeatVacancies(seats: readonly SeatTerm[], day: Day): Vacancy
 }
 
 /**
- * Returns when the last term ended and when the last of its members was replaced. `renewedOn` is null while a member
- * still serves beyond that term.
+ * Returns the date on which the committee's most recent expired term ended (`endedOn`), and the date by which all
+ * members of that term had been replaced (`renewedOn`). `renewedOn` is null while any member is still serving on the
+ * expired term.
  */
 export function findLastEndedTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
   const past = seats.filter(({toDay}) => toDay !== null && toDay < day)
@@ -137,8 +138,8 @@ export type SeatCount = {
 }
 
 /**
- * Compares the number of members in each capacity with the legal requirement. A capacity that the committee's type no
- * longer has gets the status `over`.
+ * Compares the number of people in each committee role, such as expert, with the number that the law requires. If
+ * someone holds a role that this type of committee no longer has, that role gets the status `over` (too many).
  */
 export function countSeatsByCapacity(capacities: readonly string[], kind: CommitteeKindVersion): SeatCount[] {
   const count = (capacity: string) => capacities.filter((each) => each === capacity).length

@@ -42,12 +42,15 @@ export function seatRenewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day
   return first > endedOn ? first : endedOn
 }
 
-/** `closedOn` is null unless the committee was closed by `day`. */
+/**
+ * The context for checking a committee's vacancies and term renewals as of `day`. `closedOn` is the date on which the
+ * committee was closed, or null if it was still open on `day`.
+ */
 type Context = {day: Day; closedOn: Day | null; law: TermRules}
 
 /**
- * Lists the occurrences of the vacancy rule and the renewal rule. A committee that is closed before a deadline need not
- * make the appointment.
+ * Lists each vacancy and each expired term of a committee, so that the compliance rules can check whether new members
+ * were appointed in time. No appointment is required if the committee was closed before the deadline.
  */
 export function successionOccurrences(
   seats: readonly Seat[],

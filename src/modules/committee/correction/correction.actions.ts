@@ -79,7 +79,8 @@ export const meetingRecordCorrection = meetings.correction({
       ...attendance.flatMap((it) => [it.arrivedAt, it.leftAt]),
       ...all.flatMap((it) => [it.openedAt, it.closedAt]),
     ]
-    // The minutes show when people left, so recorded times are kept if they all fit within the corrected start and end.
+    // The minutes print the times at which people left. The times recorded during the meeting therefore stay unchanged
+    // if they all lie between the corrected start and end. Otherwise they are rescaled to fit.
     const fits = moments.every((at) => !isInsideTimeRange(at, was) || isInsideTimeRange(at, is))
     const moved = (at: string) => (fits && isInsideTimeRange(at, was) ? at : rescaleMeetingTime(at, was, is))
     const stays = attendance.map((stay) => ({
@@ -121,8 +122,9 @@ export const meetingRecordCorrection = meetings.correction({
       reason,
     })
     if (!isActualEventTime(row, row.endedAt)) await proposeMinutesCompletionDate(tx, id)
-    // Only decisions by assent get the new attendance automatically. The secretary corrects counted votes, because only
-    // the secretary knows how the members voted.
+    // After attendance is corrected, the number of members present is updated automatically only for resolutions passed
+    // without a vote count. Where votes were counted, the secretary must correct the figures, because only the
+    // secretary knows how the members voted.
     const sitting = await loadLiveMeeting(tx, row, tx)
     for (const item of sitting.items) {
       const vote = sitting.resolutions.find(({itemId, way}) => itemId === item.id && way === 'assent')
@@ -244,8 +246,8 @@ export async function assertResolutionWithdrawable(db: Reader, decided: Decided)
  */
 export async function assertResolutionUnused(db: Reader, {item, resolution}: Omit<Decided, 'row'>): Promise<void> {
   if (resolution.way === 'minutes') throw conflict('pastMeeting.problem.onPaper')
-  // A complaint case copies the resolution into one of its steps, and that copy follows corrections but not a
-  // withdrawal.
+  // A complaint case stores its own copy of the committee's resolution. That copy is updated when the resolution is
+  // corrected, but would remain if the resolution were withdrawn, so withdrawal is refused.
   if (item.sourceSubject === 'DocketStep' || (item.sourceId && (await findConfirmedMinutes(db, item.sourceId))))
     throw conflict('correction.problem.tookEffect')
   if (await isResolutionCitedInOrder(db, resolution.id)) throw conflict('correction.problem.cited')

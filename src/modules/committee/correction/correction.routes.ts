@@ -47,8 +47,9 @@ import {
 const formatClockTime = (instant: string | null) => instant && bangkokDateTime(instant).slice(11)
 
 /**
- * Returns a resolution's voting method. A resolution from paper has none, and gets `assent` as a placeholder because
- * its form never opens.
+ * Returns the voting method to use in the form that corrects a vote. A resolution copied from paper minutes has no
+ * voting method. It gets `assent` as a placeholder, which is harmless because the form cannot be opened for such a
+ * resolution.
  */
 const votingMethod = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
 

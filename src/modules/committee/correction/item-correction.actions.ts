@@ -1,5 +1,5 @@
-// Corrects an agenda item that the meeting has dealt with. Adding a party recuses nobody automatically, because the
-// minutes must show who actually took part.
+// Corrects an agenda item that the meeting has already dealt with. Adding a person whom the item concerns does not
+// recuse any member automatically at this stage, because the minutes must show who actually took part.
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
@@ -52,7 +52,10 @@ async function recuseLate(
   await recuseFromLaterItems(tx, item)
 }
 
-/** Copies an item's recusals to the items that it was carried over to, unless their meetings have dealt with them. */
+/**
+ * Copies an agenda item's recusals to the items that continue it at later meetings. A later item that has already been
+ * dealt with is left unchanged.
+ */
 export async function recuseFromLaterItems(tx: Tx, item: AgendaItemTable): Promise<void> {
   for (const later of await listLaterCarriedItems(tx.db, item.id)) {
     if (later.state !== 'waiting' && later.state !== 'open') continue
@@ -131,8 +134,8 @@ export async function correctClosedAgendaItem(
   const item = await lockEditableAgendaItem(tx, meetingId, id, input.version)
   if (!wasItemDealtWith(item)) throw conflict('correction.problem.notDealtWith')
   const stored = await listAgendaItemParties(tx.db, [id])
-  // Unchanged names keep their links to officials, who may since have been renamed or may share a name with someone
-  // else.
+  // If the list of names is unchanged, the stored references to officials are reused. Looking the names up again could
+  // fail, because an official may since have changed name or may share a name with someone else.
   const isUntouched = sameText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
   const people = isUntouched ? stored : await resolveItemParties(tx, item.unitId, input.parties)
   const concerned = isUntouched

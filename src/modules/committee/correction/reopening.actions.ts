@@ -95,8 +95,8 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   const recall = await findReconvenedMeeting(db, row.id)
   if (recall) throw conflictWithValues('correction.problem.recalled', recall)
   if (row.state !== 'cancelled') return
-  // A reconvened meeting has a smaller quorum, so it can be restored only while the original meeting still counts as
-  // failed.
+  // A meeting that was reconvened after an earlier meeting lacked a quorum needs fewer members. It can therefore be
+  // reopened only if the earlier meeting is still recorded as having lacked a quorum.
   if (row.recallOf && (await meetingById(db, row.recallOf))?.state !== 'failed')
     throw conflict('correction.problem.nothingToRepeat')
   const {closedOn} = await loadCommitteeRef(db, row.committeeId)
@@ -105,9 +105,10 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
 }
 
 /**
- * Undoes `carryOverAgendaItems` for one item. The later item is withdrawn and unlinked instead of deleted, so that the
- * item numbers which members have stay valid.
- * @throws Refusal conflict: a later meeting has opened the item, or has ended
+ * Undoes the carrying over of one agenda item to a later meeting. The item on the later agenda is marked as withdrawn
+ * and detached from the original. It is not deleted, because that would renumber an agenda that members may already
+ * have.
+ * @throws Refusal conflict: the later meeting has opened the item, or has ended
  */
 export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason?: string) {
   for (const {id, meetingId} of await listCarryOverTargets(tx.db, item.id)) {

@@ -22,7 +22,10 @@ import {hasConfidentialSource} from './follow-up.ts'
 
 type AnswerFile = {file: FileTable; prefix: string}
 
-/** Lists the answer files for a follow-up item: the owners' attachments and the scans of answers on paper. */
+/**
+ * Lists the files to enclose with a follow-up agenda item: the files that were attached to answers to the committee's
+ * tasks or letters, and the scans of answers that arrived on paper.
+ */
 async function listAnswerFiles({db}: Tx, {sourceSubject, sourceId}: AgendaItemTable): Promise<AnswerFile[]> {
   if (sourceId === null) return []
   if (sourceSubject === oversightLetterSubject)

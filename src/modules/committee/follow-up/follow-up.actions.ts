@@ -97,7 +97,8 @@ export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<vo
     const waiting = own.filter(({state}) => state === 'waiting')
     for (const item of waiting) {
       const source = sources.find(({id}) => id === item.sourceId)
-      // Of two items for the same source the later is kept, because it was carried over with its attachments.
+      // If two follow-up items on one agenda report on the same resolution or letter, the later item is kept, because
+      // it was carried over from an earlier meeting together with its attachments.
       const latest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) ?? item
       if (latest !== item) await carryNotesAndQuestions(tx, item.id, latest.id, 'all')
       await (source && latest === item ? refreshFollowUpItem(tx, meeting, item, source) : dropFollowUpItem(tx, item))
@@ -112,8 +113,9 @@ export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<vo
 }
 
 /**
- * Withdraws an obsolete follow-up item and clears its background. The empty background distinguishes it from an item
- * that the secretary withdrew, which is never added to that agenda again.
+ * Withdraws a follow-up agenda item that is no longer needed, and clears its background text. The empty text marks the
+ * withdrawal as automatic, so the item can be added again if needed. An item that the secretary withdrew keeps its text
+ * and is never added to that agenda again.
  */
 async function dropFollowUpItem(tx: Tx, {id}: AgendaItemTable): Promise<void> {
   await agendaItems.change(tx, await agendaItems.locked(tx, id, null), {background: null})
@@ -127,7 +129,8 @@ async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wordi
   const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
   const previous = (await listSuccessorItems(tx.db, id)).at(-1)
   const item = await appendAgendaItem(tx, meeting, matter, [], 'added')
-  // Whoever was recused from the previous follow-up must not read the answers in this one.
+  // Members who were recused from the previous follow-up item are recused from the new item too, so that they cannot
+  // read the answers that it reports.
   if (previous) await inheritRecusals(tx, meeting, await agendaItems.locked(tx, previous.id, null), item)
   if (origin) await inheritRecusals(tx, meeting, origin, item)
 }

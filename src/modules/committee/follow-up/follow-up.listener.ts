@@ -60,7 +60,8 @@ export const createFollowUpListener =
     for (const {id, itemId, unitId} of tasks)
       if (decided.some((item) => item.id === itemId && item.secrecy !== 'open'))
         await sealFiles(tx, keys, {subject: resolutionTaskSubject, subjectId: id, unitId})
-    // Cached permissions depend on who owns a task and on whom its item concerns.
+    // Clears the cached permissions, because they depend on who is responsible for each task and on which people the
+    // task's agenda item concerns.
     if (tasks.length + carried.length + idsOf(taskEventTypes).length > 0) await invalidateAllAbilities(tx)
     await tx.flush()
   }

@@ -89,8 +89,8 @@ export const listUnopenedMeetingFollowUps = (db: Reader, committeeId: string) =>
     .execute()
 
 /**
- * Lists the answer files copied to any follow-up item of this source. `currentId` is null if the secretary has
- * withdrawn or replaced the copy.
+ * Lists the files that were copied from answers into the follow-up agenda items about one resolution or letter
+ * (`sourceId`). `currentId` is the ID of the copied file, or null if the secretary has withdrawn or replaced it.
  */
 export const listAnswerCopies = (db: Reader, sourceId: string) =>
   db

@@ -19,9 +19,9 @@ export const isFollowUpAgendaItem = ({sourceSubject}: Pick<AgendaItemTable, 'sou
 const nonConfidentialSources = [...followUpSourceSubjects, meetingSubject, 'Finding', 'Agreement', 'Order']
 
 /**
- * Whether an item comes from a confidential source, so that its text must not be copied. Complaint cases and public
- * petitions restrict access to their items, and hide or destroy their text. Any source not in `nonConfidentialSources`
- * is treated as confidential.
+ * Whether an agenda item was created from a confidential record, in which case its text must not be copied elsewhere.
+ * For example, a complaint case or public petition restricts who may read its agenda item, and may later hide or
+ * destroy the text. Every record type not listed in `nonConfidentialSources` is treated as confidential.
  */
 export const hasConfidentialSource = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
   sourceSubject !== null && !nonConfidentialSources.includes(sourceSubject)
@@ -38,7 +38,8 @@ const closing = 'สรุปผลการติดตาม: '
 const generatedLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
 
 /**
- * Limits the generated background. The item's form accepts 20,000 characters, and the secretary needs room to add text.
+ * The maximum length of the background text generated for a follow-up agenda item. The item's form accepts 20,000
+ * characters, and the secretary needs room to add text.
  */
 const maxBackgroundLength = 15_000
 

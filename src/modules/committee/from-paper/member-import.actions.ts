@@ -28,8 +28,8 @@ const longest = 255
 export const maxImportedMembers = 100
 
 /**
- * The words for a committee that appointment orders combine with a capacity, as in ประธานกรรมการ or
- * อนุกรรมการและเลขานุการ.
+ * The Thai words for 'committee member' that appointment orders attach to a role's name. Examples are กรรมการ in
+ * ประธานกรรมการ (chair), and อนุกรรมการ in อนุกรรมการและเลขานุการ (member and secretary).
  */
 const committeeTerms = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
 const memberAnd = (seat: string) => committeeTerms.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])

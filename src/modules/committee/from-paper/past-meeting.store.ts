@@ -25,7 +25,10 @@ export async function loadMinutesConfirmationDates(
   return new Map(rows.map(({sourceId, heldOn}) => [sourceId, heldOn]))
 }
 
-/** Whether an opinion on an appraisal round names this meeting. */
+/**
+ * Whether a committee's opinion on a round of performance appraisals cites this meeting as the one at which it was
+ * given.
+ */
 export const isMeetingCitedInAppraisal = async (db: Reader, meetingId: string): Promise<boolean> =>
   (await db.selectFrom('appraisalOpinion').select('id').where('meetingId', '=', meetingId).executeTakeFirst()) !==
   undefined

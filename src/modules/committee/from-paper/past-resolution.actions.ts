@@ -70,7 +70,8 @@ export async function removeResolutionWithTasks(tx: Tx, resolution: ResolutionTa
     await resolutionTasks.remove(tx, task, 'task-removed', {reason})
   }
   await resolutions.remove(tx, resolution, 'removed', {reason})
-  // The follow-up runs here, because the event listener cannot find the committee of a removed resolution.
+  // Updates the follow-up agenda items directly. An event listener normally does this, but it cannot look up the
+  // committee of a resolution that has been deleted.
   await syncFollowUpItems(tx, resolution.committeeId)
 }
 

@@ -23,7 +23,8 @@ export async function setMeetingSecrecy(
   await meetings.change(tx, row, {secret: secret ? 1 : null}, 'changed', {reason})
   for (const item of await listAllAgendaItems(tx.db, id)) {
     const secrecy = secret && !openIds.includes(item.id) ? 'secret' : 'open'
-    // The item's event omits the reason, because the reason may mention another item.
+    // The reason for the change is not logged in this agenda item's history, because it may mention another item that
+    // this item's readers may not see.
     if (secrecy !== item.secrecy) await agendaItems.change(tx, item, {secrecy})
   }
   if (secret) await sealFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})

@@ -41,8 +41,9 @@ export function highestSecrecyLabel(items: readonly Pick<AgendaItemTable, 'secre
 }
 
 /**
- * The template of the agenda. Everyone invited receives it, so secret items appear only by number and are sent as
- * separate enclosures. An item is hidden from a reader who takes no part in it.
+ * The print template of a meeting's agenda. Everyone invited receives the agenda, so secret items appear only by number
+ * and are sent as separate enclosures. A user who is excluded from an item, for example by a recusal, does not see that
+ * item.
  */
 export const agendaTemplate: DocumentTemplate = {
   name: 'agenda',
@@ -91,8 +92,8 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
 }
 
 /**
- * The prefix of the placeholders for file names in an archived agenda. File names are not archived, because they are
- * encrypted if their item becomes secret later.
+ * The prefix of the placeholders that stand for file names in an archived agenda. If an agenda item becomes secret
+ * later, its file names must be encrypted, so the archive must not contain them in plain text.
  */
 const fileNamePassagePrefix = 'name of '
 const defaultTitlePassage = (fileId: string) => `${fileNamePassagePrefix}${fileId} as title`
@@ -102,7 +103,8 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
     .filter(({subjectId}) => subjectId === id)
     .map((file, at) => {
       const label = `เอกสารประกอบ ${enclosureNumber({enclosureGaps}, number, at)} `
-      // A title that a user entered can be corrected later, so it is archived like the item's own title.
+      // An enclosure title that a user typed is written into the archived agenda, like the agenda item's title. The
+      // archive then still shows what was sent if the title is corrected later.
       if (file.title && !file.sealed) return markWithheld(id, label + file.title)
       return markWithheld(id, label) + markWithheld(defaultTitlePassage(file.id), '')
     })

@@ -59,7 +59,8 @@ async function recordPostponementNumber(
   const law = committeeRequirementsOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
   const last = lastNoticeDay(row.heldOn, law)
   if (signedOn > row.heldOn) throw invalidField('signedOn', 'meeting.problem.sentAfter')
-  // Once the meeting has begun, no reason of urgency can be added, so the rules report a late letter instead.
+  // A letter signed after the legal deadline is rejected unless a reason for urgency is recorded. Once the meeting has
+  // begun, that reason can no longer be added, so the late letter is accepted and the compliance rules report it.
   if (row.state === 'called' && signedOn > last && row.urgentReason === null)
     throw invalidField('signedOn', 'meeting.problem.signedLate', {last})
   await meetings.change(tx, row, {noticeLetter: letter, noticeSentOn: signedOn})

@@ -35,7 +35,8 @@ export async function listDepartedInvitees(
   const mailed = (await listMeetingMails(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
   )
-  // A member without an active account can be matched to a later term, or to an email, only by name.
+  // People are also compared by name. For a member without an active account, the name is the only way to recognise the
+  // same person in a renewed term or among the email recipients.
   const gone = [...called, ...mailed].filter(
     ({name, accountId}) => !seats.some((seat) => seat.name === name || (accountId && seat.accountId === accountId)),
   )
@@ -43,9 +44,10 @@ export async function listDepartedInvitees(
 }
 
 /**
- * Builds the meeting's calendar entry for an email. Calendar apps accept an update only if its sequence number is
- * higher, and the meeting's version does not change when a seat does. So each release email adds two: one for itself,
- * and one for an invitation that may follow.
+ * Builds the calendar entry that is attached to emails about a meeting. Calendar apps accept an update only if its
+ * sequence number is higher than before. That number comes from the meeting's version, which does not change when a
+ * member leaves. Each email that tells a former member not to attend therefore raises the number by two: one for that
+ * email, and one for a new invitation that may follow.
  */
 export async function buildMailCalendarEntry(db: Reader, id: string) {
   const entry = await findMeetingCalendarEntry(db, id)

@@ -79,8 +79,8 @@ const schedulingEventTypes = ['planned', 'changed', 'postponed', 'cancelled', 'f
 )
 
 /**
- * Returns the IDs of the meetings whose compliance facts the events affect, by changing their minutes or the following
- * meeting.
+ * Returns the IDs of the meetings whose compliance must be checked again after these events. A meeting is affected if
+ * its minutes changed, or if the committee's following meeting changed.
  */
 export async function findAffectedMeetingIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const idsOf = (found: readonly RecordedEvent[]) => [...new Set(found.map(({subjectId}) => subjectId))]

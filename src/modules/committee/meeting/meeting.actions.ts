@@ -20,7 +20,8 @@ export const electronicMeetingColumns = ({
 })
 
 /**
- * Rejects a link on a meeting that is not marked as electronic. Without this check, the link would be dropped silently.
+ * Rejects a video conference URL for a meeting that is not marked as electronic. Without this check, the URL would be
+ * discarded silently.
  */
 export const validateMeetingLink = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
   link && !electronic ? [{field: 'link', message: {key: 'meeting.problem.linkNotElectronic'}}] : []

@@ -82,8 +82,8 @@ export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
   /**
-   * Whether the meeting is in a room or electronic. If an API client omits this field, the manner, controls and link
-   * all stay unchanged.
+   * Whether the meeting is held in a room or online. If an API client omits this field, the stored choice stays
+   * unchanged, as do the online meeting's safeguards (`controls`) and URL (`link`).
    */
   manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
   controls: field.custom(

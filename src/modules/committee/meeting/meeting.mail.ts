@@ -38,8 +38,9 @@ export const meetingMail: DispatchSource = {
 type MeetingDocument = Omit<OutgoingDocument, 'unitId' | 'back' | 'recipients'>
 
 /**
- * Returns the IDs of the non-secret items that a recipient may receive. An external address (`reader` is null) could
- * belong to any member, so it gets only items that the sender may read and from which no member is excluded.
+ * Returns the IDs of the non-secret agenda items that may be emailed to a recipient. `reader` is null for an email
+ * address without an account. Such an address could belong to any member, so it gets only items that the sender may
+ * read and from which no member is excluded.
  */
 async function findMailableItemIds(
   db: Reader,

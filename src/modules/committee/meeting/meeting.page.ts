@@ -134,7 +134,10 @@ export function meetingPage(
   }
 }
 
-/** Returns the first item with a text, an enclosure or minutes. If all items are bare headings, returns the first. */
+/**
+ * Returns the first agenda item that has something to read: text, an enclosure, or minutes to confirm. If every item
+ * has only a title, returns the first item.
+ */
 function firstItemToRead({items, files, minutesLinks}: MeetingFile) {
   const current = items.filter(({state}) => state !== 'withdrawn')
   const withContent = current.find(

@@ -77,8 +77,8 @@ export const meetingFacts: Subject = {
 }
 
 /**
- * Lists the required parts of the minutes (form 11) that are missing. The form's other parts are not checked, because a
- * meeting cannot be held without the records that supply them.
+ * Lists the sections that the official layout for minutes (form 11) requires but these minutes lack. Sections that are
+ * filled from data which every held meeting must have are not checked.
  */
 const listMissingMinutesParts = (row: HeldMeeting): string[] => [
   ...(row.place === null && row.electronic === 0 ? ['place'] : []),
@@ -88,8 +88,8 @@ const listMissingMinutesParts = (row: HeldMeeting): string[] => [
 ]
 
 /**
- * Returns the date on which the minutes were complete. Minutes from earlier Mukda releases have no such date, so their
- * timestamps are used, but only if they prove completion by the due date.
+ * Returns the date on which the minutes were completed. Earlier Mukda releases did not store this date. For their
+ * minutes a stored timestamp is used instead, but only if it shows that the minutes were complete by the due date.
  */
 function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting, dueOn: Day | null): Day | undefined {
   if (completedOn !== null) return completedOn
@@ -142,8 +142,8 @@ export const meetingRuleSubject: RuleSubject = {
         nextMeetingPlannedOn: later[0]?.heldOn ?? null,
       }
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
-      // Confirmation of the minutes is unknown if the next meeting was recorded from paper, or was held before these
-      // paper minutes were entered.
+      // In two cases Mukda cannot know whether the next meeting confirmed these minutes. Either the next meeting was
+      // itself entered from paper, or this meeting was entered from paper only after the next one had been held.
       const isUnrecorded =
         next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
@@ -153,7 +153,8 @@ export const meetingRuleSubject: RuleSubject = {
       const isComplete = absentWithoutReason + minutesPartsMissing.length === 0
       return {
         ...record,
-        // Confirmed minutes can no longer be completed.
+        // Once minutes are confirmed, missing sections can no longer be added, so a breach of the rule on their layout
+        // can no longer be fixed.
         occurrences: {
           [minutesFormRuleId]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}],
         },

@@ -23,7 +23,8 @@ import {meetingPath, meetingSubject} from './meeting.ts'
 const meetingSecrecy: Pick<RecordKind, 'isSecret' | 'readable'> = {
   async isSecret({db}, id) {
     const row = await db.selectFrom('meeting').select('secret').where('id', '=', id).executeTakeFirst()
-    // A withdrawn meeting still appears in lists, and only its removal event says whether it was secret.
+    // A meeting that was deleted as a mistake can still be named in lists, although its row is gone. Whether it was
+    // secret is then read from the audit trail event of its removal.
     const known =
       row ??
       (await loadRecordEvents(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload
@@ -64,16 +65,18 @@ export const meetings = entity('meeting', {
   lists: ['electronicControls'],
   unlogged: [
     'committeeId',
-    // The event's type already gives the status, and the event's reason gives the cause.
+    // These columns are not logged as changes. The type of the audit trail event already gives the new status, and the
+    // event has its own field for the reason.
     'state',
     'postponeReason',
     'endedReason',
-    // Events record these in another form: as the previous date, as a name, or as a correction of the record.
+    // These columns are not logged as changes, because the audit trail has the same information in another form, such
+    // as the previous date or the presiding member's name.
     'postponedFrom',
     'recallOf',
     'presiderId',
     'hours',
-    // The link may contain a passcode.
+    // The URL of an online meeting is not logged, because it may contain a passcode.
     'link',
     'members',
     'present',

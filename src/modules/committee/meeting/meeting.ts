@@ -12,7 +12,7 @@ export const roomPath = (id: string): string => `${meetingPath(id)}/room`
 
 export const meetingSubject = 'Meeting'
 
-/** The record whose history shows changes to a meeting's letters. */
+/** Returns the reference to a meeting under which changes to its letters are logged in the audit trail. */
 export const meetingRecord = ({id, unitId}: Pick<MeetingTable, 'id' | 'unitId'>) => ({
   subject: meetingSubject,
   subjectId: id,
@@ -106,8 +106,8 @@ export const isInquiryCommittee = ({committeeKind}: {committeeKind: string}): bo
   committeeKind === 'fact-finding'
 
 /**
- * Whether a timestamp is the actual time of an event, so that the minutes may print it. The timestamp of an entry made
- * on another day is not.
+ * Whether a timestamp shows when something really happened at the meeting, so that the minutes may print it. It does
+ * not if the secretary typed the entry on another day.
  */
 export const isActualEventTime = (
   {hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>,

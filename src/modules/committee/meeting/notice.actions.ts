@@ -146,9 +146,9 @@ export async function reissueMeetingNotice(
 }
 
 /**
- * Corrects a meeting whose notice was sent: its date, time, place, manner or link, or the notice's number or date. The
- * notice must still be in time.
- * @returns whether the meeting has moved. If so, the members are notified by a request to reply again.
+ * Corrects a meeting after its notice was sent: the date, time, place, whether it is online, its URL, or the notice's
+ * number or date. The corrected dates must still meet the legal notice period.
+ * @returns whether the meeting has moved. If so, the members are asked again whether they will attend.
  * @throws Refusal conflict: the meeting's status is not `called`, or nothing changed; invalid
  */
 export const noticeCorrection = meetings.correction({

@@ -42,7 +42,10 @@ export function isMotionCarried({for: pro, against, casting}: MotionVotes): bool
 export const isTiedVote = ({for: pro, against}: Pick<MotionVotes, 'for' | 'against'>): boolean =>
   pro === against && pro > 0
 
-/** A challenged member may stay if two thirds of the others agree by secret ballot (s.15). */
+/**
+ * Whether a member whose impartiality has been challenged may still take part in an item. This requires two thirds of
+ * the other members to agree by secret ballot (Administrative Procedure Act, s.15).
+ */
 export const staysAfterChallenge = (votesFor: number, unchallenged: number): boolean =>
   unchallenged > 0 && votesFor * 3 >= unchallenged * 2
 

@@ -18,8 +18,8 @@ export type Seat = Pick<SeatWithHolder, 'id' | 'committeeId' | 'capacity' | 'pos
 
 /**
  * Lists a committee's occupied seats on a date, with the chair first and secretaries last.
- * @param attendedSeatIds the seats of the people who attended, who count as members whatever was recorded about them
- * later
+ * @param attendedSeatIds the seats whose holders attended the meeting. These people are treated as members even if a
+ * later change to the records says that they had left by that date.
  */
 export const listSeatsOnDate = cached(readSeats)
 
@@ -35,7 +35,8 @@ async function readSeats(
     all.filter((seat) => isSeatOccupiedOn(seat, day) || attendedSeatIds.includes(seat.id)),
     day,
   )
-  // If a vacant seat has attendance, it was vacated only later that day, so its holder of the day before is used.
+  // A seat can be vacant on the meeting's date although its holder is recorded as attending. The holder must then have
+  // left later that day, so the person who held the seat on the day before is used.
   const vacated = all.filter(
     ({id}) => attendedSeatIds.includes(id) && seats.some((seat) => seat.id === id && seat.name === null),
   )

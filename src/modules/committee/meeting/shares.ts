@@ -1,4 +1,5 @@
-// The calculated terms that compliance rules about meetings and resolutions can use.
+// Calculations that compliance rules about meetings and resolutions can use in their conditions, such as 'half of the
+// members'.
 import type {RuleTerm} from '#core/rules'
 
 /** Calculates a fraction of a number of people, rounded up and at least one. For example, half of seven is four. */

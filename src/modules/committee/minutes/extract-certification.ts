@@ -1,4 +1,5 @@
-// An extract of the minutes can be certified only if it names its case and its resolution has no blank.
+// An extract of the minutes can be certified only if it identifies the case that was decided, and no placeholder in the
+// resolution's text is left unfilled.
 import {can, type Reader} from '#core'
 import {type DocumentNote, signerNote} from '#services/documents'
 import {isSameName} from '#thai'
@@ -21,8 +22,9 @@ type Extract = {item: AgendaItemTable; committeeName: string; resolution: string
 export async function loadExtractCertification(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
   const {item, committeeName, resolution, partyId} = extract
   const parties = await listAgendaItemParties(db, [item.id])
-  // The title of a disciplinary item does not name the accused. Its parties can include other accused and excluded
-  // members, so the user may have to choose.
+  // The title of a disciplinary agenda item does not name the accused, so the name is taken from the people whom the
+  // item concerns. That list can contain several accused people and also excluded committee members, so the user may
+  // have to choose one.
   const candidates = decidesPenalty(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [

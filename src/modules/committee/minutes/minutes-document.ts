@@ -58,7 +58,10 @@ function firstPresider(file: MeetingFile): string | null {
   return seat && attendeeName(attendanceAt(file, file.row.openedAt ?? ''), seat)
 }
 
-/** Says that a member attended online, came late or left early. An absence in between is stated at its item. */
+/**
+ * Builds the note in the attendance list that a member attended online, arrived late or left early. A temporary absence
+ * during the meeting is noted under the agenda item that the member missed.
+ */
 function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
   const when = (at: string) =>
     at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${formatOfficialTime(at)}`
@@ -247,8 +250,8 @@ function buildResolutionLines(
       : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${formatVoteCount(vote, thai)}`,
     ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
   ]
-  // A corrected count can put a dissenter in the majority, so a reason is called a dissent only if its vote is in the
-  // minority.
+  // A member's stated reason is labelled as a dissenting opinion only if the member voted with the minority. After the
+  // vote count is corrected, a former dissenter may be in the majority.
   const says = ({choice}: BallotTable) => (choice === outvotedSide(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
     ...formatResolutionLines(vote, isNotingResolution(vote) ? [] : count, thai),

@@ -208,8 +208,8 @@ export async function withdrawMinutesRemark(
 }
 
 /**
- * Chooses the record whose history gets a remark's text. A remark on an item goes into the item's history, which a
- * recused member cannot read.
+ * Chooses whether the text of a member's remark is logged in the history of the minutes or of an agenda item. A remark
+ * about one item goes into that item's history, so that members who are recused from the item cannot read it.
  */
 const remarkEventSubject = ({itemId}: Pick<MinutesComment, 'itemId'>) =>
   itemId === null ? {} : {subject: agendaItemSubject, subjectId: itemId}
@@ -256,7 +256,8 @@ export async function confirmMinutes(
   await minutesEntity.change(tx, row, confirmed, 'confirmed')
   await withdrawMinutesConfirmations(tx, meeting)
   await deleteProceedingsDrafts(tx.db, {meetingId})
-  // A chair who could edit this meeting's items in place of the secretary loses that permission now.
+  // A chair may edit agenda items from which the secretary is recused, until the minutes are confirmed. Cached
+  // permissions are cleared so that this right ends now.
   await invalidateAllAbilities(tx)
 }
 
@@ -264,10 +265,10 @@ export async function confirmMinutes(
 type MinutesResolution = {meetingId: string; itemId: string; corrected: boolean; answers: ReadonlyMap<string, string>}
 
 /**
- * Confirms the minutes that a meeting has just resolved to confirm, and records its answers to the remarks. Minutes
- * that the meeting corrected, or that were never sent to the members, stay open, because confirmed minutes cannot be
- * changed.
- * @returns the status of the minutes, or null if the resolution confirms none
+ * Marks earlier minutes as confirmed after a meeting has resolved to confirm them, and stores the meeting's answers to
+ * members' remarks. Confirmed minutes cannot be changed. The minutes therefore stay unconfirmed if the meeting asked
+ * for corrections, or if they were never sent to the members.
+ * @returns the status of the minutes, or null if the resolution confirms no minutes
  */
 export async function confirmMinutesByResolution(
   tx: Tx,

@@ -8,8 +8,8 @@ import {minutesPath} from './minutes.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
 /**
- * Returns the audit trail seal that covers the confirmation of the minutes, for printing on them. Unconfirmed minutes
- * have none.
+ * Returns the tamper-evidence code to print on confirmed minutes. It comes from the audit trail seal that covers the
+ * confirmation event. Returns null for unconfirmed minutes.
  */
 export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
   const confirmation = state === 'confirmed' && (await findLastConfirmationEvent(deps.db, id))

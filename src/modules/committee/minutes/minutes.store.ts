@@ -14,7 +14,8 @@ export const minutesEntity = entity('minutes', {
   name: minutesNames,
   page: {label: 'minutes.one', messages: 'minutes', table: 'minutes'},
   as: {sentOn: 'day', documentHash: 'contentHash'},
-  // The event's type already gives the status, and `document` is the entire text of the minutes.
+  // These columns are not logged in the audit trail. The event's type already gives the status, and `document` would
+  // repeat the entire text of the minutes.
   unlogged: ['meetingId', 'committeeId', 'state', 'document'],
 })
 
@@ -108,7 +109,10 @@ const unremarkedMinutesQuery = cachedQuery((db: Reader, {rows, accountId}: {rows
     .limit(sql.lit(5)),
 )
 
-/** The latest minutes on which this member may still remark but has not; five at most. */
+/**
+ * Lists up to five of the latest minutes that are open for this member's comments and on which the member has not
+ * commented yet.
+ */
 export const listMinutesAwaitingRemark = (db: Reader, ability: Ability, accountId: string) =>
   unremarkedMinutesQuery(db, {rows: visible(ability, 'comment', 'Minutes', 'minutes'), accountId})
 

@@ -61,7 +61,8 @@ export async function excludeConflictedOffers<Row extends OfferTable>(
 }
 
 /**
- * Returns the offer definition of a record type, if the user may propose such records to a committee.
+ * Returns the definition of how records of this type are proposed for a committee's agenda, if the user may propose
+ * them.
  * @throws Refusal not-found
  */
 export function requireOfferKind(
@@ -126,9 +127,9 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
 }
 
 /**
- * Locks a waiting offer for the secretary's decision.
- * @throws Refusal not-found: the offer does not exist, or concerns the user; conflict: someone has already dealt with
- * it
+ * Locks a proposed agenda item that is waiting for the secretary to accept or reject it.
+ * @throws Refusal not-found: the proposal does not exist, or concerns the user personally; conflict: someone has
+ * already dealt with it
  */
 async function lockWaitingOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
   const seen = (await listOffersForSecretary(tx, tx)).find((row) => row.id === id)
@@ -163,7 +164,8 @@ export async function addOfferToAgenda(
     background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
     proposal,
     secrecy,
-    // A member's proposal gets no source link, because it has no source record whose page could show the resolution.
+    // The agenda item normally refers back to the proposed record, so that the record's page can show the resolution.
+    // An item proposed by a member has no such record.
     ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
   const itemId = await putOnAgenda(tx, meeting, matter, parseConcernedPeople(offer))
@@ -177,7 +179,10 @@ export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason
   await agendaOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
 }
 
-/** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */
+/**
+ * Withdraws a department's proposal for a committee's agenda, before the secretary has accepted or rejected it.
+ * @throws Refusal not-found, conflict
+ */
 export async function withdrawOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
   const offer = await agendaOffers.locked(tx, id, null)
   const kind = requireOfferKind(deps, tx, offer.subject)

@@ -24,7 +24,8 @@ export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang
   if (!kind) return []
   const items = await listAgendaItemsOfRecord(db, ability, subject, id)
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
-  // A placed offer is shown through its agenda item instead, because the item may be hidden from the user.
+  // A proposal that has been put on an agenda is left out here, and appears only as its agenda item. Otherwise it would
+  // reveal an item that may be hidden from the user.
   const offers = (await listOffersOfRecords(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {

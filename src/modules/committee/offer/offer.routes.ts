@@ -59,7 +59,7 @@ function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, Agenda
 type OfferFormData = {
   subject: string
   kind: AgendaProposalKind
-  /** Other kinds of record that this reader may offer. */
+  /** The other types of record that this user may propose for a committee's agenda. */
   kinds: readonly (readonly [string, AgendaProposalKind])[]
   offers: readonly AgendaProposal[]
   /** The ID of the record from whose page the user opened the form. */
@@ -127,8 +127,8 @@ function departmentForms(router: Routes, deps: Deps): void {
     widgets: async (offering) => offeringWidgets(await offering()),
     async values(offering) {
       const {id, subject} = await offering()
-      // If a record type hides its files even from its own readers, the user must opt in to share them with the
-      // committee.
+      // The checkbox that shares the record's files with the committee is ticked by default. It starts unticked for
+      // record types whose files are hidden even from some users who may read the record.
       return {ids: [id ?? []].flat(), withFiles: !recordKinds(deps).get(subject)?.hidesFiles}
     },
     async page(offering, t) {
@@ -159,8 +159,8 @@ function departmentForms(router: Routes, deps: Deps): void {
 }
 
 /**
- * Registers the secretary's forms that place or reject an offer. An offer that is no longer waiting loads as undefined,
- * so that the action can explain why the submission fails.
+ * Registers the forms with which the secretary accepts or rejects a proposed agenda item. A proposal that someone has
+ * already dealt with loads as undefined instead of failing, so that the action can tell the user what happened.
  */
 function secretaryForms(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {

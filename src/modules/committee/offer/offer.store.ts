@@ -48,7 +48,10 @@ export const listOffersOfRecords = (db: Reader, subject: string, subjectIds: rea
     .orderBy('agendaOffer.id', 'desc')
     .execute()
 
-/** The agenda items about a record and what was decided, the latest first, as far as this reader may know of them. */
+/**
+ * Lists the agenda items about a record, with the decision on each, latest first. Includes only items whose outcome the
+ * user may see.
+ */
 export const listAgendaItemsOfRecord = (db: Reader, ability: Ability, subject: string, subjectId: string) =>
   db
     .selectFrom('agendaItem')

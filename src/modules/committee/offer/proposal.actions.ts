@@ -26,8 +26,8 @@ export const isProposer = ({accountId}: OfferTable, {actor}: ProposalCaller): bo
   accountId !== null && accountId === actor.accountId
 
 /**
- * Matches typed names to officials. A name that several officials share stays unlinked, because asking which one is
- * meant would reveal the personnel register to a member.
+ * Matches the names that a member typed to officials. A name that several officials share is stored as plain text.
+ * Asking the member which official is meant would reveal data from the personnel register.
  */
 async function matchNamesToOfficials(tx: Tx, unitId: string, text: string | null): Promise<AffectedPerson[]> {
   const names = parseNameLines(text).map((line) => splitNameAndPositionNumber(line).name)

@@ -43,8 +43,8 @@ import {proposalsPath} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
 /**
- * Describes the agenda item that now holds the proposal, after any deferrals. Returns null if there is none that the
- * user may see.
+ * Describes the agenda item that resulted from a member's proposal. If the item was deferred to later meetings, the
+ * latest item is described. Returns null if there is no item that the user may see.
  */
 async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t}: PersonalReader) {
   if (itemId === null) return null

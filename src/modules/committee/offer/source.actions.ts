@@ -1,5 +1,5 @@
-// Actions by which another module manages its own secret matter before a committee. The calling module checks the
-// permissions.
+// Actions with which another module submits a confidential case to a committee, keeps it secret and withdraws it. The
+// calling module must check the user's permissions.
 import type {Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {AffectedPerson} from '#services/agenda-offers'
@@ -29,8 +29,9 @@ export async function offerSecretMatter(
 }
 
 /**
- * A member or secretary who could see a matter. `keeps` is true for a secretary. `out` is when the current recusal was
- * recorded, and `back` lists when each lifted recusal was recorded.
+ * A committee member or secretary who could see a case that was submitted to the committee. `keeps` is true for a
+ * secretary. `out` is the time at which the person's current recusal was recorded, if there is one. `back` lists the
+ * recording times of earlier recusals that have since been lifted.
  */
 export type MatterRecipient = RecusablePerson & {keeps: boolean; out: string | null; back: string[]}
 
@@ -104,7 +105,8 @@ export async function withdrawOfferedMatter(tx: Tx, matter: OfferedMatter): Prom
 }
 
 /**
- * Puts a matter on an agenda without a secretary, because it concerns every secretary. The chair then manages the item.
+ * Puts a proposed item directly on a meeting's agenda, for a case in which every secretary has a conflict of interest.
+ * The chair then manages the item.
  * @throws Refusal conflict, invalid
  */
 export async function placeOfferWithoutSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {

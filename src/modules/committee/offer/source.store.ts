@@ -11,7 +11,10 @@ const itemsWithMeeting = (db: Reader, subject: string) =>
     .select(['meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.state as meetingState'])
     .where('agendaItem.sourceSubject', '=', subject)
 
-/** The offers of these records, each with its items in the order in which they were carried over. */
+/**
+ * Lists the proposals that put these records before a committee. Each proposal comes with its agenda items: the
+ * original item, followed by any that continued it at later meetings.
+ */
 export async function listOfferedMatters(db: Reader, subject: string, ids: readonly string[]) {
   if (ids.length === 0) return []
   const [offers, items] = await Promise.all([
@@ -30,8 +33,8 @@ export async function listOfferedMatters(db: Reader, subject: string, ids: reado
       .orderBy('agendaItem.id')
       .execute(),
   ])
-  // An item that was carried over by mistake is withdrawn and unlinked. Such a stray item does not mean that the matter
-  // is withdrawn.
+  // Undoing a mistaken carry-over leaves a withdrawn item on the later agenda. Such a stray item is listed apart,
+  // because it would otherwise look as if the whole case had been withdrawn from the committee.
   const isStray = ({id, state, carriedFrom}: (typeof items)[number]) =>
     state === 'withdrawn' && carriedFrom === null && !offers.some(({itemId}) => itemId === id)
   return offers.map((offer) => {

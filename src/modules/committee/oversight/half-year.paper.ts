@@ -18,8 +18,8 @@ function halfYearRange(year: number, half: FiscalYearHalf): {from: Day; to: Day}
 }
 
 /**
- * The data for a half-yearly report. `projects`, `visits` and `letters` cover all of the committee's work, and the
- * report picks those of its half year.
+ * The data for a committee's half-yearly oversight report. `projects`, `visits` and `letters` are not filtered by date
+ * yet. The report itself selects those that fall in its half year.
  */
 export type HalfYearReportData = Omit<OversightPlan, 'years' | 'letters'> & {
   letters: readonly LetterWithDocument[]

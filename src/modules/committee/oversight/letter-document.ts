@@ -11,8 +11,8 @@ import {
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
 /**
- * Returns the changes that the signer made by hand. As on the print page, a corrected version with no signed original
- * uses the last version that has one.
+ * Returns the handwritten changes that the signer made to a letter, which are recorded with the signed original. If the
+ * latest version of the letter has no signed original, the last version that has one is used, as on the print page.
  */
 async function findSignerChanges(db: Reader, letterId: string): Promise<string | null> {
   for (const {id} of (await listDocumentEditions(db, letterDocumentKind, letterId)).toReversed()) {

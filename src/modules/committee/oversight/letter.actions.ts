@@ -46,8 +46,9 @@ async function archiveLetter(
 }
 
 /**
- * Records advice or, with `visitId`, a notice of what that visit found. Without number and date the letter is a draft.
- * @returns the letter's id
+ * Records a committee's letter about a project. With `visitId`, the letter reports what that site visit found, and
+ * otherwise it gives advice. A letter without a number and date is saved as a draft.
+ * @returns the letter's ID
  */
 export async function recordOversightLetter(
   tx: Tx,
@@ -80,7 +81,10 @@ async function lockEditableLetter(tx: Tx, projectId: string, id: string, version
   return {unitId, row}
 }
 
-/** Changes a draft, issues it with its number and date, or corrects a sent letter as a further edition. */
+/**
+ * Saves changes to an oversight letter. A draft is either edited, or issued if it now has a number and date. A
+ * correction to a letter that was already sent is archived as a new version.
+ */
 export async function changeOversightLetter(
   tx: Tx,
   deps: Deps,

@@ -7,7 +7,10 @@ import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} f
 export const agencyHeadLabel = ({agency}: {agency: string}, t: Translate): string =>
   `${t('oversight.addressee.agency')} (${agency})`
 
-/** Names the addressee of the printed letter. A letter without a document went to the project's agency or the governor. */
+/**
+ * Returns the name of an oversight letter's addressee, as printed on the letter. If no copy of the letter was archived,
+ * returns the governor or the head of the project's agency, whichever was recorded.
+ */
 export function addresseeName(
   {addressee, document}: LetterWithDocument,
   project: {agency: string},

@@ -50,7 +50,10 @@ function letterBody({letter, project, committee, visit}: LetterWithProject) {
   })
 }
 
-/** Returns the post that the letter is addressed to. The title of an outside agency's head is not recorded. */
+/**
+ * Returns the job title to which the letter is addressed. For an agency that is not a unit in Mukda, the exact title of
+ * its head is unknown.
+ */
 async function addresseePost(
   deps: Deps,
   db: Reader,

@@ -132,7 +132,10 @@ function checkNumberAndDate(
   ]
 }
 
-/** The readers of a project open its letters and drafts. An addressee opens only the letter that was sent to them. */
+/**
+ * A user who may read a project may view all its letters and drafts. An addressee may view only the letter that was
+ * sent to them.
+ */
 async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller

@@ -9,7 +9,8 @@ export const oversightLetters = withEvents('oversightLetter', {
   of: 'projectId',
   event: 'committee.oversight',
   as: {ownerUnitId: 'agencyId'},
-  // The event itself already says whether the letter is about a visit, and who answered.
+  // These columns are not logged as changes, because the audit trail event already shows whether the letter is about a
+  // site visit, and who answered it.
   unlogged: ['visitId', 'answeredByName'],
 })
 

@@ -94,7 +94,10 @@ export const listUnfinishedProjects = (
     return badge ? [{label: name, note: `${t('list.ofYear', {year})} · ${badge.label}`, href: projectPath(id)}] : []
   })
 
-/** Shows what is left to do: report a finding, or wait for an answer. */
+/**
+ * Builds the badge that shows a project's outstanding work: a site visit's finding has to be reported, or a letter
+ * still awaits its answer.
+ */
 function pendingWorkBadge(
   visits: readonly OversightVisitTable[],
   letters: readonly OversightLetterTable[],

@@ -16,8 +16,8 @@ import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /**
- * Whether the user may read the answers to a project's letters. A user who is recused from the follow-up of one of
- * those letters may not.
+ * Whether the user may read the answers to the committee's letters about a project. The user may not if they are
+ * recused from an agenda item that follows up any of those letters.
  */
 export const canReadLetterAnswers = (ability: Ability, projectId: string): boolean =>
   can(ability, 'follow', projectSubject, {id: projectId})

@@ -55,8 +55,8 @@ async function nextHistory(stored: SectionRevision[], pack: Pack): Promise<Secti
     }))
     return appendChangedSections(await appendChangedSections([], {...pack, items: withoutMinutes}), pack)
   }
-  // If the agenda changed before its first edition was numbered, the last draft counts as that edition, because nothing
-  // else can have been printed.
+  // If the agenda changed before the pages of the pack's first edition were numbered, the page numbers of the last
+  // draft are treated as edition 1. That draft is the only version that anybody can have printed.
   return appendChangedSections(pack.edition > 1 ? stored.map((each) => ({...each, edition: 1})) : [], pack)
 }
 
@@ -74,8 +74,8 @@ async function appendChangedSections(earlier: SectionRevision[], pack: Pack): Pr
     const labels = reserved.get(id)?.slice(0, pages.get(id)) ?? []
     const blocks = 'blocks' in content ? content.blocks : []
     const text = blocks.map((block) => ({...block, pageOf: reserved.get(block.pageOf ?? '')?.[0]}))
-    // A pending reconversion is part of the fingerprint, because the reconverted file may look different with the same
-    // page count.
+    // The section's hash includes whether its file is due to be converted to PDF again. The new PDF may look different
+    // even with the same number of pages, and must then be detected as a change.
     const isOldConversion = rendition?.outcome === 'converted' && Boolean(rendition.retryAt)
     const fingerprint = hashOf([id, labels, text, isOldConversion, footer, mark])
     return before.get(id)?.fingerprint === fingerprint ? [] : {sectionId: id, labels, fingerprint, edition}

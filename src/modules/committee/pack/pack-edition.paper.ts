@@ -20,8 +20,8 @@ function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'
 }
 
 /**
- * Builds the PDF layout of a pack, or only of its changes after the edition `since`. `lost` holds the IDs of files that
- * can no longer be read.
+ * Builds the layout of a meeting pack's PDF. If `since` is an edition number, only the pages that changed after that
+ * edition are included. `lost` holds the IDs of files that can no longer be read.
  */
 export function buildPackBook(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
   const all = numberedSections(pack, lost)
@@ -67,8 +67,8 @@ function changesSince(
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
   const inserted = changed.map(({id, labels}) => labels.slice(pagesThen(id)))
   const removed = [...then].map(([id, {labels}]) => labels.slice(now.get(id)?.labels.length))
-  // All sections that this reader lacks are listed, because Mukda does not record what they could read in the earlier
-  // edition.
+  // The list of changes names every section that is withheld from this user, not only newly withheld ones, because
+  // Mukda does not record which sections the user received in the earlier edition.
   const absent = sections.map(({id, isAbsent}) => (isAbsent && now.get(id)?.labels) || [])
   const blocks: Block[] = [
     {style: 'heading', text: thai('pack.paper.sheet.title')},

@@ -18,8 +18,9 @@ export type ItemForReader = {item: AgendaItemTable; number: string; leftOut: 'wi
 export type PackMinutes = {document: MinutesDocument; items: (ItemForReader & {isRestricted: boolean})[]}
 
 /**
- * A run of pages of the minutes. `blocks` is the full text, and `shown` is this reader's version. `restricted` is set
- * if the part holds a single restricted item.
+ * A group of consecutive pages of the minutes in a meeting pack. `blocks` is their full text, and `shown` is the text
+ * that the pack's recipient may see. `restricted` is set if the pages hold just one agenda item, which is secret or has
+ * a recusal.
  */
 type MinutesPart = {key: string; blocks: Block[]; shown: Block[]; restricted?: ItemForReader}
 
@@ -52,8 +53,9 @@ const closingBlocks = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Bl
 ]
 
 /**
- * Splits the minutes into parts. A restricted item gets pages of its own, which can be stamped, returned or left out
- * without moving the other pages.
+ * Splits the minutes into groups of pages. An item that is secret or has a recusal gets its own pages. These can then
+ * be stamped with a copy number, collected after the meeting, or omitted for a member, without renumbering the other
+ * pages.
  */
 export function splitMinutesIntoParts({document, items}: PackMinutes): MinutesPart[] {
   let part: MinutesPart = {key: 'head', blocks: [], shown: []}

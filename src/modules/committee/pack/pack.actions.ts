@@ -26,8 +26,9 @@ export const listSecretPackItems = (pack: Pack, {sections}: Book): AgendaItemTab
   listIncludedPackItems(pack).filter(({id}) => sections.some(({stamp}) => stamp === id))
 
 /**
- * Returns, for each secret item, the stamp that names the copy and its holder. A member's first download registers a
- * numbered copy. A secretary without a seat gets no number.
+ * Returns the text to stamp on the pages of each secret item in a meeting pack: the copy number and the recipient's
+ * name. A member's first download registers a numbered copy. A secretary who is not on the committee gets a stamp
+ * without a number.
  */
 export async function issueCopyStamps(
   deps: Deps,
@@ -50,8 +51,8 @@ export async function issueCopyStamps(
 }
 
 /**
- * Registers a paper copy for a member of each secret item that they may read and hold no copy of. This includes items
- * in the earlier minutes.
+ * Records that a member receives a printed meeting pack. A numbered copy is registered for each secret item that the
+ * member may read and has no copy of yet, including secret items in the enclosed minutes of earlier meetings.
  */
 export async function registerPaperPack(tx: Tx, meetingId: string, memberId: string): Promise<void> {
   const meeting = await lockMeetingAgenda(tx, meetingId)

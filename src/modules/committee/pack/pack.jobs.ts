@@ -27,7 +27,8 @@ export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
     const next = await findNextEnclosureToRetry(deps.db)
     if (files.length > 0) await renderEnclosures(deps, caller, files)
     else if (next?.retryAt && next.retryAt <= begunAt) {
-      // Number the pack before the file is reconverted, because members may have printed its old pages.
+      // Stores the meeting pack's current page numbers before the file is converted to PDF again, because members may
+      // already have printed the old pages.
       await numberPackIfNoticeSent(deps, caller, next.meetingId)
       await rerenderEnclosure(deps, caller, next)
     } else {

@@ -4,8 +4,8 @@ import {listMeetingsToRenumber} from './pack.store.ts'
 import {numberPackJob} from './pack.ts'
 
 /**
- * Schedules the renumbering of the meeting packs that the changed records may affect. A pack includes earlier minutes,
- * so a change to any meeting of its committee counts.
+ * Schedules jobs that update the page numbers of the meeting packs affected by these changed records. A pack contains
+ * the minutes of earlier meetings, so a change to any meeting of the same committee can affect it.
  */
 export async function schedulePackNumbering({db}: Tx, changed: readonly {subjectId: string; type?: string}[]) {
   const ids = [...new Set(changed.flatMap(({type, subjectId}) => (type?.endsWith('downloaded') ? [] : subjectId)))]

@@ -16,7 +16,10 @@ import {type ItemForReader, type PackMinutes, splitMinutesIntoParts} from './pac
  * PDF attachment. Any other value is the reason why the file is only listed.
  */
 export type PackEnclosure = {
-  /** The ID of the enclosure's section. The section takes over the page numbers of the files in `replaces`. */
+  /**
+   * `id` identifies the enclosure's section in the meeting pack. `replaces` lists the IDs of earlier versions of the
+   * file, whose page numbers this section reuses.
+   */
   id: string
   replaces: string[]
   number: string
@@ -121,8 +124,8 @@ function buildCover(pack: Pack): Section {
 }
 
 /**
- * Returns an item's label for the table of contents and the bookmarks. Those are not classified, so a secret item's
- * title is omitted.
+ * Returns an agenda item's label for the pack's table of contents and PDF bookmarks. A secret item's title is omitted,
+ * because the contents page and the bookmarks are not handled as secret.
  */
 function contentsLabel(each: PackItem): string {
   const {item, number, leftOut} = each

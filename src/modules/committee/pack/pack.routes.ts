@@ -36,8 +36,9 @@ import {buildPackBook} from './pack-edition.paper.ts'
 import {currentPackEdition, type PackRequest} from './read-pack.ts'
 
 /**
- * A short-lived in-memory cache of assembled packs, which are never stored because they contain secret pages. Members
- * who may read the same items share one entry, and their stamps are added afterwards.
+ * A short-lived in-memory cache of meeting pack PDFs. The PDFs are never saved, because they contain secret pages.
+ * Members who may read the same items share one cached PDF, and each member's name and copy number are stamped on
+ * afterwards.
  */
 const packCache = new Map<string, Promise<BoundBook>>()
 const cacheLifetimeMs = 5 * 60_000
@@ -173,7 +174,8 @@ async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const {pack, secret, pieces, size} = await makePack(deps, order)
   await recordReadAccess(deps, order.caller, (tx) => recordPackDownload(tx, pack, secret))
   const {committeeName, number, year, heldOn} = pack.row
-  // the name of an inquiry may be that of the accused
+  // For an inquiry committee, the file name has the meeting's date instead of the committee's name, which may identify
+  // the accused.
   const committee = isInquiryCommittee(pack.row) ? formatDay(heldOn, 'th', 'short') : committeeName
   const changes = order.since ? ` หน้าที่เปลี่ยนจากครั้งที่ ${order.since}` : ''
   const name = [`วาระ ${number}-${year} ฉบับจัดทำครั้งที่ ${pack.edition}${changes}`, order.member?.name, committee]

@@ -1,4 +1,6 @@
-// Page numbers as in a loose-leaf book. Their order is 5, 5/1, 5ก, 5ก/1, 5ข … 5ฮ, 5กก, 6, so there is room between any two.
+// Page labels that allow pages to be inserted into a meeting pack without renumbering the rest, as in a loose-leaf
+// book. An inserted page gets a Thai letter or a slash suffix. Labels sort as 5, 5/1, 5ก, 5ก/1, 5ข … 5ฮ, 5กก, 6, so a
+// new label fits between any two.
 
 /** The Thai consonants that number inserted pages, without the obsolete ฃ and ฅ. */
 const letters = 'กขคฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรลวศษสหฬอฮ'
@@ -40,9 +42,10 @@ function labelBetween(before: string, after: string | undefined): string {
 }
 
 /**
- * Reserves enough page labels for each section's page count in `pages`. `reserved` holds all labels that each section
- * has ever had, and a section prints as many as it needs from the start. A new section follows its predecessor in
- * `pages`, and existing sections never move.
+ * Assigns page labels to the sections of a meeting pack, without changing any label that was assigned before. `pages`
+ * gives each section's page count, in order. `reserved` gives the labels that each section has had so far. A section
+ * that has grown gets more labels, and one that has shrunk uses only its first ones. A new section is placed after the
+ * section that precedes it in `pages`.
  */
 export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
   const book = [...reserved].map(([id, labels]) => ({id, labels: [...labels]}))
@@ -53,7 +56,8 @@ export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages
   for (const [id, count] of pages) {
     const section = book.find((each) => each.id === id) ?? {id, labels: [] as string[]}
     if (!reserved.has(id)) {
-      // Skip inserted pages that were removed: after 5ก is removed, the label 5ข is simpler than 5/1.
+      // Places the new section after any inserted pages that have since been removed, because this gives simpler
+      // labels. For example, if page 5ก was removed, the new page becomes 5ข instead of 5/1.
       while (isRemovedInsert(book[at + 1])) at += 1
       book.splice(at + 1, 0, section)
     }

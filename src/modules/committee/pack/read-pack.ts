@@ -39,8 +39,8 @@ import type {PackMinutes} from './pack-minutes.paper.ts'
 export type PackRequest = {row: MeetingRow; caller: Caller; member: Seat | null; since?: number | undefined}
 
 /**
- * Returns the pack's edition number as announced to members. Each notified change of the agenda and each further
- * invitation adds one.
+ * Returns the edition number of the meeting pack that members have been told about. The number rises by one with each
+ * agenda change that members are notified of, and with each reissue of the invitation.
  */
 async function announcedEdition({db}: Pick<Deps, 'db'>, {id}: MeetingRow): Promise<number> {
   return Math.max(1, await findLastEditionNumber(db, invitationTemplate.name, id)) + (await countAgendaChanges(db, id))
@@ -155,7 +155,8 @@ async function loadCarriedOverContent(
   for (const {earlier, label, isShared} of deferrals) {
     if (!isShared || !earlier.discussion) continue
     const leftOut = await loadOmissionCheck(deps, order, earlier.meetingId, [])
-    // Earlier notes are printed on the later item's pages, so they need no numbered copy of their own.
+    // The discussion notes from an earlier meeting are printed within the current item's pages. They are covered by
+    // that item's numbered copy, so the earlier item is not treated as secret here.
     notes.push({label, text: earlier.discussion, isWithheld: leftOut({...earlier, secrecy: 'open'}) !== null})
   }
   return {from: last.from, notes, questions: await listCarriedOverQuestions(deps.db, item)}

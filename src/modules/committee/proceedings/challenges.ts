@@ -1,5 +1,6 @@
-// Secret ballots by which a meeting let a challenged member stay (Administrative Procedure Act, section 15). An item has
-// one row of fields for each recorded ballot, and one empty row.
+// When a member's impartiality on an agenda item is challenged, the others may vote by secret ballot to let the member
+// stay (Administrative Procedure Act, section 15). For each item, the proceedings form has one row of fields per
+// recorded ballot, and an empty row for a new one.
 import {field} from '#web'
 import type {RecusalTable} from '../tables.ts'
 

@@ -69,8 +69,9 @@ export async function recordItemOutcome(tx: Tx, deps: Deps, change: ItemChange):
 }
 
 /**
- * Returns the item's status for the submitted outcome. A skipped announcement or confirmation of minutes stays waiting,
- * as it does when a live meeting ends.
+ * Returns the status that an agenda item gets for the submitted outcome. Announcements and confirmations of minutes
+ * that the meeting skipped keep the status `waiting` instead of being deferred. The same happens when a meeting that is
+ * recorded live ends.
  */
 function stateForOutcome({item, statement: {outcome}}: ItemChange): ItemState {
   if (hasResolution(outcome)) return 'decided'
@@ -103,7 +104,8 @@ async function recordItemProgress(tx: Tx, change: ItemChange, state: ItemState):
     state === item.state && (state !== 'deferred' || outcome === recordedOutcome(item, undefined, before.row))
   const isSameOrder = !item.orderTaken || item.orderTaken === course.orderTaken
   const current = await agendaItems.locked(tx, item.id, null)
-  // An item whose times merely follow the meeting's corrected hours gets no event of its own.
+  // If only the item's timestamps changed, because the meeting's start or end was corrected, no audit trail event is
+  // recorded for the item.
   if (isSameOutcome && isSameOrder && changed.length === 0) await agendaItems.update(tx, current, changes)
   else {
     const verb = isSameOutcome ? 'changed' : (eventVerbs[state] ?? 'reopened')
@@ -131,8 +133,9 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   }
   for (const {id, name} of participants)
     for (const recusal of recorded.filter(({memberId}) => memberId === id)) {
-      // A recusal found from the records is deleted, not lifted. Lifting it would excuse the member, whose
-      // participation must still count as a breach.
+      // The form says that a recused member took part. If Mukda had detected the conflict of interest from the
+      // personnel records, the recusal is deleted instead of lifted. Lifting would mean that the member was allowed to
+      // take part, whereas the participation must be reported as a breach.
       if (recusal.way === 'found') await recusals.remove(tx, recusal, 'recusal-lifted', named(name))
       else await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', named(name))
       hasChanged = true

@@ -93,8 +93,9 @@ export async function recordProceedings(
 }
 
 /**
- * Stores explicitly who took part in the items that the secretary may not see. Until now that may have been derived
- * from arrival and departure times, which are about to be replaced.
+ * Saves the attendance of each agenda item that is hidden from the secretary. Such an item is not on the form, and its
+ * attendance may so far have been derived from members' arrival and departure times. Saving the form replaces those
+ * times, which would change that attendance.
  */
 async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: SubmittedMeeting): Promise<void> {
   const all = await listAllAgendaItems(tx.db, before.row.id)

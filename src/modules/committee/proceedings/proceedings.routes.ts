@@ -27,7 +27,8 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
       longTextFieldNames.map((text) => field.rowField(text, id)),
     ))
       ctx.state.body[name] ??= values[name] ?? ''
-    // An API client that omits the fields of challenge ballots leaves those ballots unchanged.
+    // If an API client omits the fields for the ballots on members whose impartiality was challenged, the stored
+    // ballots stay unchanged.
     for (const name of proceedings.editable.flatMap(({id}) => itemChallengeFieldNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
@@ -40,8 +41,9 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
 }
 
 /**
- * Returns the fields that the user changed. An unticked checkbox is not sent, and is stored as empty. An untouched
- * field is left out even if it differs from the record, which someone else may have changed meanwhile.
+ * Returns the fields that the user edited in the form. A browser does not send an unticked checkbox, so it is stored as
+ * an empty value. A field that the user did not touch is left out even if it differs from the database, because the
+ * difference may be another user's newer change.
  */
 function collectChangedValues(
   ctx: Ctx,
@@ -70,7 +72,8 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     adapt: buildProceedingsFields,
     values: ({values}) => values,
     suggest: ({draft}) => draft?.values,
-    // A draft keeps the version from which it began, so that it cannot overwrite a later change unseen.
+    // An autosaved draft is submitted with the record version from when editing began. If someone has changed the
+    // record since, the user then gets a conflict instead of silently overwriting that change.
     version: (proceedings) => proceedings.draft?.version ?? proceedingsVersion(proceedings),
     lead: ({row}) => ({day: row.heldOn}),
     page: (proceedings, t) => ({

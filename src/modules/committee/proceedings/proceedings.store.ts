@@ -21,7 +21,10 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
     ...sitting,
     /** The items whose outcome the user may record. */
     editable,
-    /** False for a chair who records only the items that concern the secretary. */
+    /**
+     * Whether the user records the meeting as its secretary. False for a chair who steps in to record only the items
+     * from which the secretary is recused.
+     */
     isSecretary: can(ability, 'edit', minutesSubject, {unitId: row.unitId}),
     allowsSubstitutes: committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes,
     replies: await listMeetingReplies(db, row.id),

@@ -24,7 +24,10 @@ const question = (name: string, values: Message['values'] = {}): Message => ({
 
 const nameOf = ({seats}: Proceedings, memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
 
-/** Members who took part although they are recused, or although the personnel records show an interest. */
+/**
+ * Finds the members who took part in an agenda item although they were recused from it, or although the personnel
+ * records show a conflict of interest.
+ */
 async function findConflictedParticipants(
   source: Source,
   {recusals}: Proceedings,

@@ -71,8 +71,8 @@ function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
 }
 
 /**
- * Returns the times of a member's late arrival and early departure. A time is null if its timestamp shows only when it
- * was entered.
+ * Returns the times at which a member arrived late and left early. A time is null if the stored timestamp is only the
+ * moment of data entry, for example because the meeting was typed in on a later day.
  */
 export function recordedAttendanceTimes({row, stays}: Proceedings, memberId: string) {
   const {cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, memberId, row)
@@ -107,7 +107,10 @@ export function discussionOrderNumbers({row, items}: Pick<Proceedings, 'row' | '
   return numbers
 }
 
-/** Who was out of the room for an item, and which chosen member presided. Both are empty until the item is closed. */
+/**
+ * Returns the members who were out of the room during an agenda item, and the member who was elected to preside over it
+ * in the chair's absence. No absentees are returned until the item is closed.
+ */
 export function recordedItemAttendance(
   room: Pick<Proceedings, 'row' | 'seats' | 'stays' | 'recalled' | 'recusals'>,
   item: AgendaItemTable,
@@ -186,8 +189,9 @@ export function initialProceedingsValues(proceedings: Proceedings, typistName: s
 }
 
 /**
- * A number that changes whenever something that the page shows as recorded changes. The page covers many rows, so no
- * single row's version would do. An item with nothing recorded is left out, so that adding one keeps a draft valid.
+ * Calculates a version number for the proceedings form, to detect concurrent edits. The form covers many database rows,
+ * so the number is derived from all the recorded values. Agenda items with nothing recorded are ignored, so that adding
+ * an item does not invalidate a user's draft.
  */
 export function proceedingsVersion(proceedings: Proceedings): number {
   const {editable, recusals} = proceedings

@@ -44,8 +44,8 @@ function buildAttendanceRows(
   const leftAt = left < endedAt ? left : endedAt
   const stay = {meetingId: row.id, memberId: member.key, arrivedAt: arrived < leftAt ? arrived : leftAt, leftAt}
   const substitute = proceedings.allowsSubstitutes ? member.substitute : recorded.substitute
-  // During a live meeting, a member may have taken over from a substitute. The form names only the substitute, so both
-  // attendees are kept.
+  // In a meeting that was recorded live, a substitute may have attended first and the member later. The form can show
+  // only the substitute's name. If that name is unchanged, the attendance of both people is kept.
   const recordedSitters = new Set(stays.filter(({memberId}) => memberId === member.key).map((each) => each.substitute))
   const sitters = recordedSitters.size > 1 && substitute === recorded.substitute ? [...recordedSitters] : [substitute]
   const online = member.attendance === 'online' ? 1 : null
@@ -93,8 +93,8 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
 }
 
 /**
- * Preserves the resolution of an item that is still marked as noted. A noted item with tasks has a "noted" resolution,
- * to which the tasks belong.
+ * An agenda item that the meeting merely took note of has a placeholder resolution if tasks were assigned, because
+ * every task belongs to a resolution. This keeps that resolution when the form still gives the outcome as 'noted'.
  */
 function preserveNotingResolution({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
   const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNotingResolution(each))
@@ -118,7 +118,8 @@ function interpretItem(
   const came = (id: string) => room.stays.some(({memberId}) => memberId === id)
   const reasonAway = (id: string) => setting.away.find(({key}) => key === itemAbsenceKey(item.id, id))?.away ?? null
   const recorded = proceedings.recusals.filter((each) => each.itemId === item.id && isRecusalActive(each))
-  // A recusal hides the item from the member, so it ends only if the form says that the member took part.
+  // An existing recusal is removed only if the form says that the member took part in the item. Mere absence is not
+  // enough, because removing the recusal would let the member read the item.
   const recused = members.flatMap((seat) => {
     const reason = reasonAway(seat.id)
     const recusal = recorded.find(({memberId}) => memberId === seat.id)

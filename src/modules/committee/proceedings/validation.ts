@@ -71,8 +71,8 @@ function validateVoters({item, statement, participants, vote}: SubmittedItem, pr
 }
 
 /**
- * Validates the ballots on challenged members. A stored ballot is not validated again, because the member may have left
- * the room after it.
+ * Validates the secret ballots on whether members whose impartiality was challenged may stay. A ballot that is already
+ * stored is not validated again, because the member may have left the room after the ballot.
  */
 function validateChallenges({item, challenges, participants}: SubmittedItem, {recusals}: Proceedings): Problem[] {
   return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {

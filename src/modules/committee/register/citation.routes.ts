@@ -1,4 +1,5 @@
-// Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
+// The form that adds a reference to a committee's resolution to a draft personnel order. The order then prints which
+// resolution it is based on.
 import {canSome, type Deps, type Translate} from '#core'
 import {invalidField, once, orNotFound} from '#lib'
 import {citeResolution, findDraftOrderForResolution} from '#modules/personnel'
@@ -19,7 +20,10 @@ type CitationPageData = {
   order: {id: string; resolutionId: string | null}
   found: readonly CitableResolution[]
   text: string
-  /** Whether the user can search the resolution register, beyond the resolutions about this order. */
+  /**
+   * Whether the user may search all resolutions in the register. Otherwise the user can cite only resolutions about
+   * this personnel order.
+   */
   searches: boolean
 }
 

@@ -72,7 +72,8 @@ export async function completeResolutionTask(
 }
 
 /**
- * Marks the answer to a resolution's task as recorded from paper. Such an answer is withdrawn by correcting the task.
+ * Handles a report on a resolution's task that arrived as a paper letter and was entered later. It has no withdrawal of
+ * its own: the user removes such a report by correcting the task.
  */
 export const resolutionAnswerPaperAct: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 

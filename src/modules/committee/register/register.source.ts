@@ -53,8 +53,8 @@ export async function resolutionTasksSource(
 ): Promise<ListSource<ResolutionTaskRow>> {
   const directory = await unitDirectory(db)
   /**
-   * Returns the agency under which a task is counted. A task assigned to a person or an outside body counts under the
-   * owner's displayed name.
+   * Returns the agency name by which a task is grouped in the list's totals. For a task assigned to a person or an
+   * outside body, that owner's name is used instead.
    */
   const agencyOf = ({ownerUnitId, who}: ResolutionTaskRow) =>
     directory.get(directory.get(ownerUnitId ?? '')?.officeId ?? '')?.name ?? who

@@ -72,8 +72,9 @@ function selectResolutions(db: Reader, ability: Ability, question: ResolutionQue
 }
 
 /**
- * How many dates each successive search query covers. The batches start small, because a common word soon fills a page
- * from the latest dates, and a rare word occurs on few dates.
+ * A text search reads resolutions in batches of meeting dates, latest first, and these are the batch sizes. A small
+ * first batch is usually enough: a common word fills a result page from the latest few dates, and a rare word occurs on
+ * few dates anyway.
  */
 const dateBatchSizes = [32, 256, 2048]
 

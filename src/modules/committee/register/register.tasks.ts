@@ -6,7 +6,8 @@ import {resolutionTaskPath, resolutionTasksPath} from './register.ts'
 export const overdueResolutionTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const {count, dueOn} = await countOverdueResolutionTasks(db, ability, today)
-  // If a task is secret, the list is shorter than the count, so Today shows only the count.
+  // Secret tasks are included in the count but not in this list. If the list is therefore incomplete, the Today page
+  // shows only the count.
   const named = await loadTaskItems(count, async () =>
     (await listOverdueResolutionTasks(db, ability, today, maxTaskItems)).map((row) => {
       const about = literalMessage(`${row.what} · ${row.who}`)

@@ -46,7 +46,8 @@ export function parsePenalties(text: string): PenaltyChoice[] {
   const stated = penaltyChoices.find((choice) => text.endsWith(`${penaltyLinePrefix} ${choice}`))
   if (!stated) return findMentionedPenalties(text)
   const named = findMentionedPenalties(text.slice(0, text.lastIndexOf(penaltyLinePrefix)))
-  // The text is ambiguous if a correction changed the penalty in the sentence but not in the final penalty line.
+  // A resolution can name its penalty twice: in the main text and in a closing line. If a correction changed only the
+  // main text, the two disagree, and both penalties are returned.
   return named.length === 0 || named.includes(stated) ? [stated] : [...named, stated]
 }
 

@@ -47,7 +47,10 @@ export const validateResolutionLetter = (
     : []),
 ]
 
-/** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
+/**
+ * Locks a resolution, so that two users cannot change its notification letters at the same time.
+ * @throws Refusal not-found, forbidden
+ */
 async function lockEditableResolution(tx: Tx, id: string): Promise<ResolutionForLetter> {
   const row = orNotFound(await findResolutionForLetter(tx.db, tx.ability, id))
   tx.require('edit', resolutionSubject, row)
@@ -107,7 +110,8 @@ export async function redraftResolutionLetters(tx: Tx, before: readonly Resoluti
   if (!before[0]) return
   const {resolutionId, unitId} = before[0]
   const tasks = await listResolutionTasks(tx.db, resolutionId)
-  // The comparison ignores the overdue reminder, because its presence depends on the date of drafting.
+  // When checking whether a draft still has its generated text, the sentence about overdue tasks is ignored. Whether
+  // that sentence was generated depends on the date on which the letter was drafted.
   const requestsIn = (text: string) => text.replace(translator('th')('assignment.reminder'), '').replace(/\s+/g, ' ')
   for (const {id} of await listResolutionLetters(tx.db, resolutionId)) {
     const letter = await resolutionLetters.locked(tx, id, null)

@@ -59,8 +59,8 @@ export function buildLetterRequestText(
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
-  // A shared task counts as late only if no owner has finished, so that a letter to all agencies does not reproach
-  // those that have.
+  // The letter gets an overdue reminder for a task with several owners only if none of them has finished. Otherwise a
+  // letter to all agencies would also reproach the agencies that have done the task.
   const isLate = own.some(
     ({rows, dueOn}) => rows.every(({doneOn}) => doneOn === null) && dueOn !== null && dueOn < today,
   )
@@ -104,8 +104,8 @@ export const resolutionLetterTemplate: DocumentTemplate = {
 /** Whether the letter omits a task's wording or due date, or requests something that is no longer a task. */
 function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
   const says = (phrase: string) => text.replace(/\s|พ\.ศ\./g, '').includes(phrase.replace(/\s|พ\.ศ\./g, ''))
-  // A letter to a group is also matched to tasks by their wording, because correcting one owner's task clears the group
-  // name.
+  // For a letter to a group, such as all agencies, tasks are also found by looking for their text in the letter. The
+  // group's name alone is not reliable, because it is removed from a task when one agency's part is corrected.
   const named = !concerned || groupAddressees.has(concerned) ? tasks.filter(({what}) => says(what)) : []
   const own = [...filterTasksByOwner(tasks, concerned ?? ''), ...named]
   if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
@@ -134,7 +134,8 @@ export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
 }
 
 /**
- * Maps the signer's title, which is free text, to committee capacities such as chair. Returns none for any other title.
+ * Returns the committee roles, such as chair, that match the title typed for a letter's signer. Returns an empty list
+ * if the title is not recognised.
  */
 function parseSignerCapacities(post: string, committeeName: string): string[] {
   const title = post.replace(committeeName, '').trim()

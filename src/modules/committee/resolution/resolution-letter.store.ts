@@ -6,7 +6,8 @@ export const resolutionLetters = withEvents('resolutionLetter', {
   subject: resolutionSubject,
   of: 'resolutionId',
   event: 'committee.resolution',
-  // Members may read the history but not the letters. Each version that was sent is archived instead.
+  // A letter's content is not logged in the resolution's history, because members may read that history but not the
+  // letters. Each version that was sent is archived instead.
   unlogged: ['concerned', 'enclosure', 'text', 'signer'],
 })
 

@@ -13,8 +13,9 @@ export const isNotingResolution = ({way, text}: Pick<ResolutionTable, 'way' | 't
   way === 'assent' && text === notedWording
 
 /**
- * Whether a noted item can be given a task, which stores a "noted" resolution for it. Items about a disciplinary case,
- * an order or earlier minutes cannot, because those records would treat the resolution as an approval.
+ * Whether a task can be assigned under an agenda item that the meeting merely took note of. Assigning one creates a
+ * placeholder resolution for the item. This is not allowed for an item about a disciplinary case, a personnel order or
+ * earlier minutes, because those records would mistake the placeholder for an approval.
  */
 export const canAddTaskToNotedItem = ({state, sourceSubject}: AgendaItemTable): boolean =>
   state === 'noted' && !['DocketStep', 'Order', 'Meeting'].includes(sourceSubject ?? '')
@@ -54,8 +55,8 @@ export const hasUnfilledBlank = (text: string): boolean => /(?:ให้|ลง�
 
 /**
  * Validates a resolution's wording against the result of its vote, and returns the wording.
- * @throws Refusal invalid: the final decision was entered as the text of the defeated motion, and would print with the
- * opposite meaning
+ * @throws Refusal invalid: the motion was defeated, but the user typed the meeting's final decision in place of the
+ * motion. The minutes would then say that this decision was voted down.
  */
 export function validateResolutionWording(
   wording: ResolutionWording,
@@ -67,7 +68,8 @@ export function validateResolutionWording(
   const isDecision =
     instead === null ? rejectionWordingPattern.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')
-  // A different penalty needs its own vote, because a disciplinary case proceeds only on a motion that was carried.
+  // If a motion for one penalty is defeated, another penalty cannot simply be entered as the decision taken instead. It
+  // needs a vote of its own, because the disciplinary case acts only on a motion that passed.
   const isOtherPenalty = penalty !== null && penalty !== noPenalty && !parsePenalties(text).includes(penalty)
   if (instead !== null && decidesPenalty(item) && (isOtherPenalty || parsePenalties(instead).length > 0))
     throw invalidField('instead', 'resolution.problem.penaltyNeedsVote')

@@ -105,8 +105,8 @@ export async function addResolution(
 }
 
 /**
- * Counts the challenged members who were allowed to stay, and returns the counts of the narrowest ballot that allowed
- * it.
+ * Counts the members whose impartiality was challenged but whom a secret ballot allowed to stay. Also returns the vote
+ * counts of the closest such ballot.
  */
 export function summarizeChallengeBallots(recusals: readonly RecusalTable[], present: readonly string[]) {
   const stayed = recusals.filter(
@@ -193,8 +193,8 @@ export async function resolveTaskOwners(
 }
 
 /**
- * Gives a noted item a resolution which says that the meeting took note, because every task must belong to a
- * resolution.
+ * Creates a placeholder resolution ('the meeting took note') for an agenda item that was closed without a decision.
+ * This is needed before assigning a task, because every task must belong to a resolution.
  */
 async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string): Promise<void> {
   const {row, room} = await lockMeetingRoom(tx, meetingId)

@@ -31,7 +31,8 @@ export function defaultResolutionText(
   {proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable,
   t: Translate,
 ): string {
-  // The proposal of a disciplinary case is not used, because it only asks the committee to consider the case.
+  // For a disciplinary case, the item's proposal is not a usable resolution text, because it only asks the committee to
+  // consider the case.
   if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
   return sourceSubject === meetingSubject ? title : ''

@@ -69,7 +69,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${agendaItemRoute}/dissents`,
     load: (ctx) => loadDecidedItem(ctx, deps),
     fields: dissentFields,
-    // After a roll-call vote, only the outvoted members can be chosen.
+    // After a roll-call vote, the form for recording a dissent offers only the members who voted with the minority.
     async widgets({sitting, item, resolution}) {
       const ballots = await listResolutionBallots(deps.db, resolution.id)
       const seats = listClosedItemParticipants(sitting, item, sitting.recusals).filter(({id}) =>

@@ -19,7 +19,8 @@ const resolutionFacts: Subject = {
       atMost: 'entitled',
       label: {th: 'จำนวนกรรมการที่ร่วมพิจารณา', en: 'entitled members present'},
     },
-    // The quorum that applied, in addition to the facts that the law names. At a reconvened meeting a third is enough.
+    // The share of members that had to be present for this vote: normally half, but a third at a meeting that was
+    // reconvened after lacking a quorum.
     quorum: {
       type: 'text',
       values: ['half', 'third'],
@@ -84,7 +85,8 @@ export const resolutionRuleSubject: RuleSubject = {
       id: row.id,
       unitId: row.unitId,
       label: `${row.title} (ครั้งที่ ${row.number}/${row.year})`,
-      // A resolution that was copied from paper minutes has no facts, because its vote is not recorded.
+      // The compliance rules get no data for a resolution that was copied from paper minutes, because its vote is not
+      // recorded.
       facts:
         row.way === 'minutes'
           ? {}

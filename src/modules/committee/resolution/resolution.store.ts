@@ -17,7 +17,7 @@ import type {BallotTable} from './tables.ts'
 
 const event = 'committee.resolution'
 
-/** The condition on `resolution` under which a reader sees its tasks with their answers. */
+/** Builds the SQL condition that selects the resolutions whose tasks, and the answers to them, the user may read. */
 export const tasksReadableCondition = (ability: Ability) =>
   sql<boolean>`(${visible(ability, 'read', resolutionSubject, 'resolution')} and ${visible(ability, 'follow', resolutionSubject, 'resolution')})`
 
@@ -39,7 +39,8 @@ export const resolutions = entity('resolution', {
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   unlogged: [
-    // A resolution never moves to another item, and always has the date of its meeting.
+    // These columns are not logged in the audit trail, because a resolution never moves to another agenda item and
+    // always has the date of its meeting.
     'itemId',
     'meetingId',
     'committeeId',
@@ -72,7 +73,8 @@ export const resolutionTasks = withEvents('resolutionTask', {
   of: 'resolutionId',
   event,
   as: {who: 'name', doneOn: 'day', ownerUnitId: 'agencyId', ownerOfficialId: 'officialId'},
-  // The event itself records who answered, and when.
+  // `answeredOn` and `answeredByName` are not logged as changes, because the audit trail event already records its user
+  // and time.
   unlogged: ['committeeId', 'itemId', 'answeredOn', 'answeredByName'],
 })
 
@@ -132,7 +134,10 @@ export async function countDissentReasons(db: Reader, resolutionIds: string[]): 
   return new Map(rows.map(({resolutionId, count}) => [resolutionId, Number(count)]))
 }
 
-/** A resolution with the states that decide whether it can still be corrected. */
+/**
+ * Finds a resolution together with the status of its meeting and of the minutes, which determine whether the resolution
+ * can still be corrected.
+ */
 export const resolutionWithStates = (db: Reader, id: string) =>
   db
     .selectFrom('resolution')

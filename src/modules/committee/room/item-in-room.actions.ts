@@ -19,9 +19,10 @@ import {conflictWithValues, lockMeetingRoom} from './room.actions.ts'
 import {calculateRoomQuorum, listParticipants, type RoomAttendance} from './sitting.ts'
 
 /**
- * Locks and returns the item under discussion. A waiting item is opened automatically, unless it is restricted, because
- * people may first have to leave the room.
- * @throws Refusal conflict: the meeting is not open, another item is open, or this item was dealt with or is restricted
+ * Locks and returns the agenda item under discussion, starting its discussion if necessary. An item that is secret or
+ * has recusals is not started automatically, because some people may first have to leave the room.
+ * @throws Refusal conflict: the meeting is not in progress, another item is under discussion, or this item was already
+ * dealt with or must be started explicitly
  */
 export async function ensureItemOpen(tx: Tx, meetingId: string, id: string) {
   const {row, room} = await lockMeetingRoom(tx, meetingId)
@@ -45,14 +46,15 @@ export function assertQuorum(room: RoomAttendance, recusals: readonly RecusalTab
 }
 
 /**
- * The column values that clear an item's stated absentees and presider. While an item is open, the live attendance
- * determines both.
+ * Column values that erase the absentees and the presiding member that the secretary entered for an agenda item. While
+ * the item is under discussion, both are derived from who is currently in the room.
  */
 export const clearedItemAttendance = {absentees: null, presiderId: null}
 
 /**
- * Returns the ID of the chosen presider to store on an item that is being closed: the item's own if that member takes
- * part, or else the meeting's.
+ * Returns the ID of the member who was elected to preside in the chair's absence, to be stored when an agenda item is
+ * closed. A member elected for this item is used if that member takes part. Otherwise the member elected for the whole
+ * meeting is used.
  */
 export const chosenPresider = (
   participants: readonly Seat[],
@@ -202,8 +204,8 @@ export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusal
   if (recusal.way === 'found' && recusal.ground === 'party')
     throw conflictWithValues('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
-  // The records are checked again, because no automatic recusal was added while the member's own declaration was in
-  // force.
+  // After lifting a recusal that the member declared, checks the personnel records for a conflict of interest. While
+  // the declared recusal was in force, no automatic recusal would have been added for such a conflict.
   if (recusal.declaredBy !== null) await syncItemRecusals(tx, item, room.seats)
   await invalidateAllAbilities(tx)
 }

@@ -1,5 +1,5 @@
-// The projector view of a meeting. Guests can see it, and so can a recused member before leaving and after returning. A
-// restricted item therefore appears only by number, regardless of who is signed in.
+// The view of a meeting that is shown on the room's projector. Guests and recused members may see the screen. An agenda
+// item that is secret or has recusals therefore appears only by number, regardless of who is signed in.
 import type {Deps} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import {type PersonalReader, pageHead} from '#web'

@@ -125,8 +125,8 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
 }
 
 /**
- * Records whom the members chose to preside because neither the chair nor the vice-chair takes part. If the presider
- * is only recused from the open item, the choice holds for that item alone.
+ * Records the member who was elected to preside because neither the chair nor the vice-chair takes part. If the usual
+ * presider is present but recused from the item under discussion, the election applies to that item only.
  */
 export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
   const {row, room} = await lockMeetingRoom(tx, id)

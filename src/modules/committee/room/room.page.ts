@@ -38,8 +38,8 @@ type RoomPageData = {
 }
 
 /**
- * Returns the current item, whose text and buttons the page shows. A restricted item is returned only after it has been
- * opened.
+ * Returns the current agenda item, whose text and buttons the page shows. An item that is secret or has recusals is
+ * returned only once the secretary has started its discussion.
  */
 export const findDisplayedItem = ({items, currentId}: LiveMeeting, restricted: ReadonlySet<string>) =>
   items.find(({id, state}) => id === currentId && (state === 'open' || !restricted.has(id)))

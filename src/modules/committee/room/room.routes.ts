@@ -136,7 +136,8 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       discussion: field.custom({kind: 'textarea', label: 'room.notes', optional: true, rows: 14}, optionalText(60_000)),
       was: field.hidden(z.undefined().or(optionalText(60_000))),
     },
-    // Only the live meeting page sends the `was` field.
+    // Hides the `was` field, which holds the previously saved notes for detecting concurrent edits. Only the autosave
+    // of the live meeting page sends it.
     widgets: () => ({was: null}),
     values: ({item}) => item,
     version: ({item}) => item.version,

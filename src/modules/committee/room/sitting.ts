@@ -120,7 +120,10 @@ export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' 
     .sort((a, b) => place(a) - place(b) || String(a.openedAt).localeCompare(String(b.openedAt)))
 }
 
-/** The chair, else the vice-chair, else the member chosen by the others (s.81). Null if they still have to choose. */
+/**
+ * Finds who presides among the participants: the chair, or else the vice-chair, or else the member whom the others
+ * elected (Administrative Procedure Act, s.81). Returns null if that election has not taken place yet.
+ */
 export function findPresider(
   participants: readonly Seat[],
   {presiderId}: Pick<MeetingTable, 'presiderId'>,
@@ -151,8 +154,8 @@ type MeetingProceedings = RoomAttendance & {
 export function openingPresider(meeting: MeetingProceedings): Seat | null {
   const participants = listParticipants(attendanceAt(meeting, meeting.row.openedAt ?? ''), [])
   const hasRecusal = (id: string) => meeting.recusals.some((each) => each.itemId === id && isRecusalActive(each))
-  // A meeting that was recorded live stores only its last chosen presider, so the first presider is read from its first
-  // item.
+  // When a meeting is recorded live, each election of a presiding member overwrites the previous one on the meeting's
+  // row. The member who presided at the start is therefore read from the first agenda item discussed.
   const first = inDiscussionOrder(meeting.items).find(
     ({id, presiderId, absentees}) => presiderId && !absentees && !hasRecusal(id),
   )
@@ -173,8 +176,9 @@ export function findPastItemPresider(
 }
 
 /**
- * Whether an item is deferred when its meeting ends. A waiting announcement is not, because it lapses. Nor is a waiting
- * confirmation of minutes, because it goes on the next agenda anyway.
+ * Whether an unfinished agenda item moves to the next meeting when its own meeting ends. There are two exceptions among
+ * items that were never reached. An announcement is simply dropped, and a confirmation of minutes is added to the next
+ * agenda automatically anyway.
  */
 export const isDeferredAtMeetingEnd = ({
   state,
@@ -184,9 +188,9 @@ export const isDeferredAtMeetingEnd = ({
   state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)
 
 /**
- * Returns the IDs of the item closed last and of the current item, which is the open item or else the next waiting one.
- * A waiting item is opened only when something is recorded for it, so the minutes never report an item that the meeting
- * did not reach.
+ * Returns the IDs of the agenda item that was closed last and of the current item. The current item is the one under
+ * discussion, or else the next one waiting. A waiting item is not marked as discussed until something is recorded for
+ * it, so the minutes never report an item that the meeting did not reach.
  */
 export function agendaProgress(
   meeting: Pick<MeetingTable, 'state'>,

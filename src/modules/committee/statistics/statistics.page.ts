@@ -1,4 +1,5 @@
-// The statistics as tables, for the page, for printing and, with one figure in each row, for a workbook.
+// Builds a committee's yearly statistics as tables for the web page and for printing, and as a workbook with one figure
+// per row.
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'

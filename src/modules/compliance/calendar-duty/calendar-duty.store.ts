@@ -30,8 +30,9 @@ export const selectDutyOwners = (db: Reader, {owedBy}: CalendarDuty) =>
   )
 
 /**
- * Builds the SQL condition that `id` is a duty period which the user may see. The user may see a period if they could
- * read a blank record of that period.
+ * Builds the SQL condition that `id` identifies a period of a recurring duty, such as one year's audit plan, that the
+ * user may see. The period may have no record yet, so the test is whether the user could read an empty record for that
+ * period.
  */
 export function isReadablePeriod(
   db: Reader,
@@ -57,8 +58,8 @@ const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
 
 /**
- * Lists the due or breached duty periods with a due date up to `until`. A period due before `from` is included until a
- * later period is met or breached.
+ * Lists the periods of recurring duties that are due or breached, with a due date up to `until`. An old period, due
+ * before `from`, is listed only as long as no later period of the same duty has been met or breached.
  */
 export const listOpenDutyPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
   db

@@ -6,24 +6,31 @@ import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} fr
 
 declare module '#core/rules' {
   interface RuleSubject {
-    /** The calendar duty whose periods are this subject's records. */
+    /**
+     * Set if this rule subject checks a recurring duty. The rules are then evaluated once for each period of the duty,
+     * instead of once for each stored record.
+     */
     duty?: CalendarDuty
-    /** Work that a record requires within its fiscal year. The Today page shows it like a calendar duty. */
+    /**
+     * Work that must be finished within a record's fiscal year, such as carrying out an annual audit plan. The Today
+     * page reminds users of it in the same way as of a recurring duty.
+     */
     yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'> & {href(id: string): string}
   }
 }
 
 /**
- * A record that counts towards a calendar duty, in the period of its fiscal year or date. A completed act with
- * `forYear` counts for that fiscal year instead. `id` identifies the page that shows the record.
+ * A record that helps to fulfil a recurring duty, such as a meeting or a yearly review. It belongs to the period that
+ * contains its `fiscalYear` or `day`. If both `day` and `forYear` are set, it belongs to the fiscal year `forYear`
+ * instead. `id` identifies the page that shows the record.
  */
 export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
 
 export type DutyPeriod = ReturnType<typeof dutyPeriodOnDate>
 
 /**
- * The data from which a period's facts are built. `rows` holds all the owner's records, and `row` the one in this
- * period. `beginsOn` is the date from which duties count.
+ * The data for checking one period of a recurring duty. `rows` holds all relevant records of the unit or committee that
+ * has the duty, and `row` is the record in this period, if any. `beginsOn` is the date from which the duty is checked.
  */
 export type DutyPeriodData<Row> = DutyPeriod & {
   row?: Row | undefined
@@ -41,7 +48,8 @@ export type CalendarDuty<Row = DutyRow> = {
   /** The permission on the duty's records that a user needs in order to get the task. */
   action: Action<keyof Permissions>
   /**
-   * The values of further columns that permission conditions test on the duty's records, besides the owner's columns.
+   * Extra column values for the empty record that is used to test whether a user may see a period of this duty. They
+   * are needed if the permission conditions use columns other than those that identify the unit or committee.
    */
   columns?: Record<string, string>
   rows(db: Reader, ownerId: string): Promise<Row[]>
@@ -54,7 +62,10 @@ export type CalendarDuty<Row = DutyRow> = {
   hasNoGaps?: true
   /** Returns the path of the page on which the period's work is started. */
   href(period: DutyPeriod): string
-  /** The form that resolves the period's result. The default is `href`. */
+  /**
+   * Returns the form in which a user can fulfil the duty for a period, or fix its breach. The default is the page given
+   * by `href`.
+   */
   form?(period: DutyPeriod, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
   /**
    * Returns the path of an existing record, to which the task then links. Null if the module has its own task for such
@@ -74,8 +85,9 @@ export function dutyPeriodOnDate({months: length}: Pick<CalendarDuty, 'months'>,
 }
 
 /**
- * Builds a period's ID by replacing the first six (timestamp) characters of the owner's ID with the period's year and
- * month. A result therefore keeps its identity when records are added or removed.
+ * Builds the ID of one period of a recurring duty. It is the ID of the unit or committee that has the duty, with the
+ * first six (timestamp) characters replaced by the period's year and month. The ID depends on no record, so the
+ * period's compliance result stays the same result when records are added or removed.
  */
 export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
   startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)
@@ -94,8 +106,8 @@ export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: DutyRow): boo
 }
 
 /**
- * Builds the rule subject of a duty that a single act fulfils. Its facts are the date from which time counts and the
- * date of the act.
+ * Declares the data that the compliance rules need for a duty that is fulfilled by doing one thing, such as a yearly
+ * review: the date from which the deadline is calculated, and the date on which the duty was performed.
  */
 export const singleActSubject = (name: string, label: Bilingual): Subject => ({
   name,

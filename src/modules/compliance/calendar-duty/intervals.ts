@@ -5,16 +5,19 @@ import {addDays, type Day, daysBetween} from '#thai'
 
 export type IntervalAct = {
   day: Day
-  /** The id of the act's row, for the link that corrects the act. */
+  /** The ID of the record that shows the duty was performed, used to build the URL of its correction form. */
   id?: string
-  /** The interval that the person chose to answer, as the date from which that interval counted at the time. */
+  /**
+   * The start date of the interval for which the user said the duty was performed, as that date was when the user chose
+   * it.
+   */
   roundCountsFrom?: Day | null
 }
 
 export type IntervalDuty = {
   /** The date from which the first interval counts. */
   startsOn: Day
-  /** The acts by which the duty was done, in any order. */
+  /** The occasions on which the duty was performed, in any order. */
   acts: readonly IntervalAct[]
   /** The date on which the duty ended, such as the closure of a finding. */
   endedOn: Day | null
@@ -28,21 +31,25 @@ export type IntervalDuty = {
   deadlineAfter(countsFrom: Day): Day | null
 }
 
-/** `act` is the act that answers the interval, or null while the interval is unanswered. */
+/**
+ * One interval of a repeating duty. `act` is the occasion on which the duty was performed for this interval, or null if
+ * it has not been performed yet.
+ */
 type Interval = {countsFrom: Day; act: IntervalAct | null}
 
 export type IntervalOccurrence = Occurrence & Interval
 
 /**
- * The maximum number of missed intervals in one gap between acts. A very short interval or a mistyped year would
- * otherwise produce a flood of results.
+ * The maximum number of missed intervals reported between two performances of a duty. A very short interval or a
+ * mistyped year would otherwise produce a flood of results.
  */
 const maxSkipped = 100
 
 /**
- * Lists the occurrences up to today. Every whole interval without an act is one overdue occurrence. An act answers the
- * occurrence that it names, or else the oldest overdue one, or else the running one. The next interval counts from the
- * act. One skipped interval therefore makes one act late, and does not make all later acts late.
+ * Lists the intervals of a repeating duty up to today, such as a follow-up that is due every 60 days. Each interval
+ * that passed without a follow-up is overdue. A follow-up is credited to the interval that the user chose, or else to
+ * the oldest overdue interval, or else to the current one. The next interval starts on the follow-up's date. Skipping
+ * one interval therefore makes only one follow-up late, not all later ones.
  */
 export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
   const {startsOn, endedOn, today} = duty
@@ -51,7 +58,8 @@ export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
   if (startsOn > lastDay) return []
   const intervals: Interval[] = []
   let countsFrom = startsOn
-  // Among the acts of one day, a timely act goes first, because a late act would restart the interval that it names.
+  // If the duty was performed twice on one day, the on-time entry is processed before the late one. The late entry
+  // would otherwise start a new interval, replacing the interval that the on-time entry was meant for.
   const acts = duty.acts
     .filter(({day}) => startsOn <= day && day <= lastDay)
     .sort(
@@ -71,23 +79,25 @@ export function intervalOccurrences(duty: IntervalDuty): IntervalOccurrence[] {
     ...withFacts(interval),
     hasLapsed: hasEnded,
   }))
-  // The gap before the records begin is reported as undecided, until the records show an act or a breach.
+  // Mukda cannot know whether the duty was performed before the office's records begin. That period is reported as
+  // undecided, until the duty is either recorded as performed or missed for a whole interval.
   const isUnknown = !hasEnded && skipped.length === 0 && running.countsFrom !== countsFrom
   return isUnknown ? [{key: '0', name: '', ...withFacts({countsFrom, act: null})}, ...occurrences] : occurrences
 }
 
 const withFacts = ({countsFrom, act}: Interval) => ({countsFrom, act, facts: {countsFrom, doneOn: act?.day ?? null}})
 
-/** Whether the act names an interval whose deadline had not passed on the act's date. */
+/** Whether the duty was performed by the deadline of the interval that the user chose for it. */
 function meetsNamedDeadline({deadlineAfter}: IntervalDuty, {day, roundCountsFrom}: IntervalAct): boolean {
   if (!roundCountsFrom) return false
   return day <= roundCountsFrom || day <= (deadlineAfter(roundCountsFrom) ?? roundCountsFrom)
 }
 
 /**
- * Finds the overdue interval that an act answers. Returns undefined if the act answers the running interval.
- * An earlier act that is entered afterwards can shift the named interval. A timely act then still answers the running
- * interval, and a late act answers the open interval that begins nearest to the named date.
+ * Finds the overdue interval to which a performance of the duty is credited, or returns undefined for the current
+ * interval. The interval that the user chose may no longer exist, because a backdated entry shifts all later intervals.
+ * In that case, an on-time performance is credited to the current interval, and a late one to the unfulfilled interval
+ * whose start is nearest to the chosen one.
  */
 function findAnsweredOverdue(duty: IntervalDuty, intervals: readonly Interval[], act: IntervalAct) {
   const open = intervals.filter((interval) => interval.act === null)
@@ -98,7 +108,9 @@ function findAnsweredOverdue(duty: IntervalDuty, intervals: readonly Interval[],
   return open.sort((a, b) => distance(a) - distance(b))[0]
 }
 
-/** The intervals that have passed without an act since `from`, and the interval that runs on `day`. */
+/**
+ * Returns the intervals since `from` that ended without the duty being performed, and the interval that contains `day`.
+ */
 function intervalsUntil({deadlineAfter, recordsBeginOn}: IntervalDuty, from: Day, day: Day) {
   const skipped: Interval[] = []
   let countsFrom = from
@@ -114,7 +126,7 @@ function intervalsUntil({deadlineAfter, recordsBeginOn}: IntervalDuty, from: Day
   return {skipped, running: {countsFrom, act: null}}
 }
 
-/** The key and the name of an occurrence that is known by its place in a sequence. */
+/** Builds the key and display name for the nth repetition of a duty. */
 export const numberedOccurrence = (number: number): Pick<Occurrence, 'key' | 'name'> => ({
   key: String(number),
   name: translator('th')('calendarDuty.numbered', {number}),

@@ -6,8 +6,8 @@ import {listRuleSubjects} from '../rule-subject.ts'
 import {dutyPeriodFromId} from './calendar-duty.ts'
 
 /**
- * A yearly duty of one owner. The owner is either the unit that has a calendar duty, or a record with one occurrence
- * for each fiscal year.
+ * Identifies a yearly duty by its compliance rule and by whoever must perform it. `ownerId` is the ID of a unit, or of
+ * a record that is checked once per fiscal year, such as an auditor.
  */
 export type YearlyDutyRef = {rule: string; ownerId: string}
 

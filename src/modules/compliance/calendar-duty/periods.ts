@@ -45,10 +45,14 @@ function* periodsBetween(duty: CalendarDuty, days: Day[]) {
     yield each
 }
 
-/** The date on which the office says that a subject's records begin, if any, and the date of the first check. */
+/**
+ * Loads two dates: `named`, from which the office says that it has recorded this type of record in Mukda (null if not
+ * set), and `firstOn`, on which the first compliance check ran.
+ */
 export async function loadRecordStartDates({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
   const {asOf, firstOn} = await loadCheckState(db)
-  // When another date is being checked, the clock shows that date, but today's settings still apply.
+  // During a compliance check as of another date, `clock` returns that date. The settings must nevertheless be read as
+  // of the real current date.
   const today = on ? (asOf ?? officeLaw.today) : clock.today()
   return {named: (await loadRecordsBeginDates(db, modules, today)).get(subject) ?? null, firstOn}
 }
@@ -70,8 +74,8 @@ export async function listDutyPeriodsToCheck(
   const day = on ?? clock.today()
   const {named, firstOn} = await loadRecordStartDates(deps, subject.name, on)
   const beginsOn = named ?? firstOn ?? day
-  // Until the office is set up, it is unknown which modules the province uses, so the province's duties are not in use
-  // yet.
+  // Province-wide duties are not checked until the office has been set up, because it is not known before then which
+  // modules the province uses.
   const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))
   const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
   const law = await loadRuleDeadlines(deps, db, {duty: duty.rule})

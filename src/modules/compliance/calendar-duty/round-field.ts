@@ -1,4 +1,5 @@
-// The form field in which a person states which round (interval) of a recurring duty an act answers.
+// The form field in which a user who records a repeating duty, such as a follow-up, chooses the round (interval) that
+// it fulfils.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {type Ctx, field, parseQueryParams, withQuery} from '#web'
@@ -22,12 +23,17 @@ export const roundField = field.custom<Day | null>(
   optionalThaiDate(),
 )
 
-/** Returns the rounds that no act has answered yet. The unnamed gap before the office's records begin is excluded. */
+/**
+ * Returns the rounds of a repeating duty that have not been fulfilled yet. The period before the office's records begin
+ * is not a round, and is excluded.
+ */
 const unansweredRounds = (rounds: readonly DutyRound[]) => rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
 
 /**
- * Offers the unanswered rounds, or hides the field if there is nothing to choose between.
- * @param stored the choice of an act that is being corrected, which stays available even if its round has shifted
+ * Builds the options for choosing an unfulfilled round of a repeating duty, or hides the field if there is no choice to
+ * make.
+ * @param stored when correcting an entry, the start date of the round chosen before. It stays selectable even if no
+ * round starts on that date any more.
  */
 export function roundWidget(rounds: readonly DutyRound[], t: Translate, stored: Day | null = null) {
   const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn}) => ({
@@ -39,7 +45,7 @@ export function roundWidget(rounds: readonly DutyRound[], t: Translate, stored: 
   return {roundCountsFrom: options.length > 1 ? {options} : null}
 }
 
-/** Returns the address that opens a form with the round of a result's occurrence selected. */
+/** Adds the number of a duty's round to a form's path, so that the form opens with that round selected. */
 export const roundFormPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
 
 /** Preselects the round that the query parameter `round` names, if that round is still unanswered. */

@@ -4,8 +4,9 @@ import {type CalendarDuty, type DutyRow, dutyPeriodFromId} from './calendar-duty
 import {listDutyPeriodsToCheck} from './periods.ts'
 
 /**
- * The rule subject options of a calendar duty. Set `name` if `subject` is shared with another rule subject, which must
- * then list the duty's rule in its `leaves`.
+ * The options for registering a recurring duty with the compliance rules. If another `RuleSubject` uses the same
+ * `subject`, give this duty its own `name`. The other `RuleSubject` must then exclude the duty's rule by listing it in
+ * `leaves`.
  */
 type DutySubjectOptions<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
   Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
@@ -21,8 +22,8 @@ export function defineCalendarDuty<Row extends DutyRow, S extends keyof Permissi
     facts: (deps, which, on) => listDutyPeriodsToCheck(deps, subject, duty, which, on),
     mend: (id, fact, context) => (duty.form ?? duty.href)(dutyPeriodFromId(duty, id), fact, context),
     mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
-    // The value 'all' is not a valid ID, which marks every period for a recheck. That is cheap, because periods are
-    // few.
+    // Returning a value that is not a valid ID, here 'all', causes every period of the duty to be checked again. That
+    // is cheap, because a duty has few periods.
     touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},
   }
 }

@@ -35,7 +35,8 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
     const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, dutyLeadDays(duty?.months))) return []
-    // The calendar of the responsible role already shows upcoming legal deadlines.
+    // `hasCalendarEntry` avoids a duplicate: a user in the role responsible for the duty already sees upcoming legal
+    // deadlines in the calendar.
     const due = {
       dueOn,
       isAboutPublic: true,

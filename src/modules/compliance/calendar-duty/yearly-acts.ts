@@ -1,19 +1,20 @@
-// Decides which fiscal year each act of a yearly duty answers. One act answers one year.
+// Decides which fiscal year is credited each time a yearly duty, such as a review, is performed. Each performance is
+// credited to only one year.
 import {translator} from '#core'
 import type {Facts, Occurrence} from '#core/rules'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import type {DutyPeriodData} from './calendar-duty.ts'
 
 /**
- * An act that fulfils a yearly duty. `forYear` is the fiscal year that the act was stated to be for, or null if no year
- * was stated.
+ * One performance of a yearly duty, such as a training or a review. `forYear` is the fiscal year that the user said it
+ * was for, or null if the user gave none.
  */
 export type YearlyAct = {day: Day; forYear: number | null}
 
 /**
- * Groups acts by the fiscal year that they answer, each group in order of date. An act without a stated year counts for
- * the year of its date. Only if that year is already fulfilled does the act make up for the oldest unfulfilled year among
- * `owedYears`, so that one skipped year does not make all later years late.
+ * Groups the performances of a yearly duty by the fiscal year that each is credited to, in date order. If the user gave
+ * no year, a performance is credited to the year of its date. Only if that year is already fulfilled does it make up
+ * for the oldest unfulfilled year in `owedYears`. One skipped year therefore does not make all later years late.
  */
 export function allocateActsToYears<Act extends YearlyAct>(
   acts: readonly Act[],
@@ -38,8 +39,9 @@ export const fiscalYearsBetween = (first: Day, last: Day): number[] =>
 export type YearlyRecords = {acts: readonly YearlyAct[]; recordsBeginOn: Day | null; today: Day}
 
 /**
- * Whether a past year's act may have been done on paper before the office's records begin. It cannot have been if an
- * earlier act is recorded, which shows that this period was entered.
+ * Whether a past year's duty may have been performed before the office began keeping records in Mukda, so that a
+ * missing entry proves nothing. Returns false if there is an entry from before that year, because the office has then
+ * evidently entered its older records.
  */
 export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
   const startsOn = fiscalYearStart(year)
@@ -51,9 +53,11 @@ const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
   acts.some(({day}) => day < fiscalYearStart(year))
 
 /**
- * Returns a function that gives each year's start and completion dates for a duty that is a single act. A year counts
- * from the last act done for and within the previous year, or else from that year's end. If that act may have been done
- * on paper, the day before the records begin is used. An act that makes up for a past year therefore moves no deadline.
+ * For a duty that is performed once a year, returns a function that gives two dates for a fiscal year: the date from
+ * which its deadline is calculated, and the date on which the duty was performed. The deadline runs from the previous
+ * year's performance, if that took place within the previous year, and otherwise from the end of that year. If that
+ * performance may predate the office's records, the deadline runs from the day before the records begin. Catching up on
+ * a missed year therefore never moves a deadline.
  */
 export function yearlyDutyDates(records: YearlyRecords, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records
@@ -76,23 +80,32 @@ type ActRow = {day: Day | null; forYear?: number | null}
 const doneActs = <Row extends ActRow>(rows: readonly Row[]) =>
   rows.flatMap((row) => (row.day === null ? [] : [{row, day: row.day, forYear: row.forYear ?? null}]))
 
-/** The facts of a calendar duty that is owed in each fiscal year, counted from the previous year's act. */
+/**
+ * Builds the dates that the compliance rules check for a yearly duty whose deadline runs from its performance in the
+ * previous year.
+ */
 export function factsSincePreviousAct({rows, beginsOn, day, fiscalYear}: DutyPeriodData<ActRow & {id: string}>): Facts {
   const records = {acts: doneActs(rows), recordsBeginOn: beginsOn, today: day}
   return yearlyDutyDates(records, fiscalYearsBetween(beginsOn, day))(fiscalYear)
 }
 
-/** The facts of a calendar duty that may be done at any time in each fiscal year. */
+/**
+ * Builds the dates that the compliance rules check for a duty that may be performed at any time within each fiscal
+ * year.
+ */
 export const factsOncePerYear = (period: DutyPeriodData<ActRow & {id: string}>): Facts => ({
   ...factsSincePreviousAct(period),
   countsFrom: addDays(period.startsOn, -1),
 })
 
-/** Finds the first act that can answer a year, for the link that corrects a late result. */
+/**
+ * Finds the earliest record that fulfils a yearly duty for this fiscal year. If the duty is reported as late, the user
+ * is sent to that record's correction form.
+ */
 export const findActForYear = <Row extends ActRow>(rows: readonly Row[], year: number): Row | undefined =>
   allocateActsToYears(doneActs(rows), [year]).get(year)?.[0]?.row
 
-/** The key and the name of a fiscal year's occurrence. */
+/** Builds the key and display name under which one fiscal year of a yearly duty appears in compliance results. */
 export const yearOccurrence = (year: number): Pick<Occurrence, 'key' | 'name'> => ({
   key: String(year),
   name: translator('th')('calendarDuty.year', {year: String(year)}),

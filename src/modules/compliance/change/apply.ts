@@ -69,8 +69,8 @@ export function applyRuleChanges(
 }
 
 /**
- * Removes the parameters that a change fixes from the rule's settings, so that one person cannot override a value that
- * two people approved.
+ * When an approved rule change sets a parameter's value, removes that parameter from those that the office can adjust
+ * as a setting. Otherwise one person could override a value that two people approved.
  */
 function lockApprovedParameters(rule: Rule, change: AppliedRuleChange): Rule {
   const edit = parseRuleEdit(change)
@@ -78,13 +78,14 @@ function lockApprovedParameters(rule: Rule, change: AppliedRuleChange): Rule {
   const isFixed = (name: string, {from, parameters}: RuleVersion) =>
     edit.kind === 'numbers'
       ? from >= change.fromDay && parameters[name] === edit.numbers[name]
-      : // The rule's citation lacks the value if the confirmation is not yet in force, has lapsed or was replaced.
+      : // The value must also be listed as confirmed in the rule's current citation. It is missing there if the office's confirmation of the legal text is not in force yet, has lapsed or was replaced.
         [edit, rule.citation].every(({numbers}) => numbers?.[name]?.includes(Number(parameters[name])))
   const versions = rule.versions.map((version): RuleVersion => {
     const fixed = version.settings.filter((name) => isFixed(name, version))
     if (fixed.length === 0) return version
     const fixedFrom = {...version.fixedFrom, ...Object.fromEntries(fixed.map((name) => [name, change.fromDay]))}
-    // The shipped note is dropped, because it says that no legal text gives these values.
+    // The built-in rule's note says that no legal text prescribes these values. That is no longer true, so the note is
+    // removed.
     return {...version, settings: version.settings.filter((name) => !fixed.includes(name)), fixedFrom, note: null}
   })
   return {...rule, versions}
@@ -122,8 +123,8 @@ function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: Appl
   if (!rule) throw invalidField('', 'ruleChange.problem.noRule')
   const hasBegun = fromDay <= today
   if (edit.kind === 'confirm') {
-    // A confirmation does not apply before its start date, or if the shipped rule has changed since the office
-    // confirmed it.
+    // The office's confirmation that a rule matches the legal text is ignored before its start date. It is also ignored
+    // if a Mukda update has changed the built-in rule since then.
     if (!hasBegun || hasShippedRuleChanged(shippedRule, change)) return rule
     const {instrument, clause, reviewBy, numbers} = edit
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
@@ -135,8 +136,9 @@ function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: Appl
 }
 
 /**
- * Reads an earlier release's file of a shipped rule with the current conditions. The shipped cases replace the file's
- * cases, which describe the former conditions. Returns null for any other file.
+ * Upgrades an imported file that holds a built-in rule as an earlier Mukda release defined it. The rule gets the
+ * current conditions and the current test cases, because the file's test cases describe the old conditions. Returns
+ * null if the file is not such a rule.
  */
 export function upgradeImportedRule(shipped: Catalogue, file: RuleFile): Rule | null {
   const current = shipped.rules.get(file.id)
@@ -171,7 +173,8 @@ function withNumbers(
     {...old, from, parameters: {...old.parameters, ...numbers}},
   ]
   const {citation} = file
-  // Finding a value in a legal text does not confirm the duty itself, so an unconfirmed rule stays unconfirmed.
+  // Taking a number from a legal text does not prove that the law imposes the rule's duty. A rule whose legal basis is
+  // unconfirmed therefore stays unconfirmed.
   const certainty = citation.certainty === 'confirmed' ? 'confirmed-office' : citation.certainty
   const found = Object.entries(citation.numbers ?? {}).map(([name, values]) => [
     name,

@@ -116,9 +116,10 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
 }
 
 /**
- * Decides how the approval document names each breach that the change removes. A record is named if both the submitter
- * and the governor may see it. Others handle the document too, so a record about a person also requires that the Chief
- * of the Provincial Office may see it. The unit is given unless the result is secret.
+ * A rule change can make existing breaches disappear, and its approval document lists them. This decides how much the
+ * document reveals about each. The record is named only if both the submitter and the governor may see it. Other people
+ * handle the document too, so a record about a person must also be visible to the Chief of the Provincial Office. The
+ * record's unit is shown unless the breach is secret.
  */
 async function labelRemovedBreaches(
   tx: Tx,

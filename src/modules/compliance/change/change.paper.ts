@@ -100,7 +100,8 @@ export const ruleChangeApproval: ApprovalKind = {
       names: names.usedNames,
     }
   },
-  // The warning gives only counts, because who may be named in the document depends on its submitter.
+  // Warns the approver if the change would now remove different breaches than the submitted document lists. The warning
+  // gives only numbers, because which records may be named depends on the submitter's permissions.
   async drifted(deps, db, {subjectId}) {
     const change = await ruleChangeById(db, subjectId)
     if (!change) return []

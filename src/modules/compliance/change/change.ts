@@ -36,8 +36,8 @@ export const parseRemovedBreaches = ({removes}: RuleChangeTable): BreachRemovedB
   readJson<BreachRemovedByChange[]>(removes ?? '[]')
 
 /**
- * Whether the change can excuse something done before the given date. An import always can, because it replaces all
- * versions of its rule.
+ * Whether a rule change applies to dates before `day`, and so could make a past breach disappear. An imported rule
+ * always does, because it replaces all past versions of the rule.
  */
 export const isRetroactiveChange = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>
   kind === 'import' || (kind !== 'confirm' && kind !== 'add' && fromDay < day)

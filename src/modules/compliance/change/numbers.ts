@@ -33,8 +33,9 @@ export const parameterValuesOnDate = ({rule, rows}: RuleParameterContext, day: D
   )
 
 /**
- * Returns the parameters that the user changed. The form is prefilled with office-defined values, and one that is left
- * untouched beside an edited one must not be recorded as law.
+ * Returns the rule parameters that the user changed in the form. The form is prefilled with values that the office
+ * chose itself. If the user edits one parameter to match a legal text, the untouched values must not also be recorded
+ * as coming from that text.
  */
 export function listChangedParameters(
   record: RuleParameterContext,
@@ -110,8 +111,9 @@ export async function setOfficeDefinedValues(
 }
 
 /**
- * Returns a citation's `numbers` (the values confirmed in the legal text), given the user's answer for each parameter.
- * An unanswered parameter counts as confirmed only if it already was.
+ * Returns the updated list of a rule's parameter values that are confirmed by its legal text. `answers` says, for each
+ * parameter, whether the user found the value in that text. A parameter without an answer stays confirmed only if it
+ * was confirmed before.
  */
 export function mergeConfirmedValues(rule: Rule, answers: Input<typeof confirmRuleFields>['sources']) {
   const numbers = {...rule.citation.numbers}

@@ -1,4 +1,5 @@
-// The kinds of rule that an office can add by form, each written out as a rule file with its cases.
+// Templates from which an office can create its own compliance rule in a form, such as 'within N days' or 'at most N'.
+// Each template generates a rule file with test cases.
 import {
   type Bilingual,
   type Fact,
@@ -46,16 +47,17 @@ export const listRuleRestrictions = (subject: Subject) =>
   )
 
 /**
- * An example case for a new rule. `day` is when the time limit began, and `laterDay` is when the act was done. For the
- * pattern `every`, they are the date of the last act and the check date.
+ * An example that becomes a test case of a new rule. `day` is the date on which the time limit starts, and `laterDay`
+ * is the date on which the required action was taken. For the pattern `every` (a repeating duty), `day` is when the
+ * duty was last performed and `laterDay` is the date of the check.
  */
 type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
 
 export type RulePatternInput = {
   fact: string
   /**
-   * The date fact from which the time limit runs. For a numeric limit, it is the date that decides whether the rule was
-   * in force.
+   * The name of the record's date field from which the rule's time limit runs. For a rule that limits a number instead,
+   * this date decides whether the rule was already in force for the record.
    */
   since: string | null
   limit: number

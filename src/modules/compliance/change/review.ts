@@ -17,8 +17,8 @@ import {loadRuleEditCheck} from './rule-ownership.ts'
 const noticeDays = 30
 
 /**
- * Whether the shipped rule has changed since the office's latest change to it. The office's next change clears this,
- * because it is based on the new rule.
+ * Whether a Mukda update has changed a built-in rule since the office last customised it. This becomes false again with
+ * the office's next change, which is based on the updated rule.
  */
 function hasShippedChanged(deps: Deps, id: string): boolean {
   const latest = withoutRevokedChanges(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)

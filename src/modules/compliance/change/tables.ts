@@ -34,8 +34,8 @@ export type RuleChangeTable = {
   /** The date as of which the impact was calculated, or null until it has been. */
   impactOn: Day | null
   /**
-   * The number of affected records for the approval document. It counts only records that the submitter may see, and no
-   * secret subjects.
+   * The number of records that the rule change affects, as printed in its approval document. Records that the submitter
+   * may not see, and records of secret types, are not included.
    */
   impactCount: number | null
   /** The `BreachRemovedByChange` list of the approval document, as JSON. Null until the change is submitted. */

@@ -7,8 +7,9 @@ import {findResultFollowUp, followUpsOfRecords, listFollowUpExceptions} from './
 import {exceptionSubject, followUpSubject, isExceptionPending, resultExceptions, resultFollowUps} from './follow-up.ts'
 
 /**
- * Deletes the follow-ups of destroyed records, with their documents, files, event payloads and links to findings. Pass
- * `subject` to delete only that subject's follow-ups, because different duties of one period share an ID.
+ * Deletes the compliance follow-ups of destroyed records, with their documents, files, audit trail details and
+ * references to audit findings. Different recurring duties use the same record ID for the same period, so pass
+ * `subject` to delete the follow-ups of one duty only.
  */
 export async function deleteResultFollowUps(tx: Tx, recordIds: string[], subject?: string): Promise<void> {
   const {db} = tx

@@ -1,5 +1,5 @@
-// The register of exceptions to compliance rules. Auditors may see few results, so an exception whose result they may
-// not see is listed without its record.
+// The register of approved exceptions to compliance rules. Auditors may read the register, but may not see every
+// record. If an exception is about a record that the user may not see, it is listed without naming that record.
 
 import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'

@@ -8,8 +8,8 @@ import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
 
 /**
- * Builds an approval route with a single approver. There are no opinion steps, because the people in them might not be
- * allowed to read the record.
+ * Builds an approval route that goes directly to a single approver. No other officials are asked for their opinion on
+ * the way, because they might not be allowed to read the record.
  */
 const directRouteTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
   id: office,

@@ -46,8 +46,8 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Re
 }
 
 /**
- * Links results to a finding. Only the finding's own event records this, because readers of a result's history may not
- * be allowed to know of a draft finding.
+ * Records that an audit finding was raised from these compliance results. Nothing is added to the results' history,
+ * because users who may read that history may not be allowed to know of a draft finding.
  */
 export async function linkResultsToFinding({db}: Tx, findingId: string, results: readonly ResultKey[]): Promise<void> {
   const rows = results.map((result) => ({id: newId(), ...pickResultKey(result), findingId}))
@@ -65,7 +65,8 @@ export async function listFindingsOfResult(
     .innerJoin('finding', 'finding.id', 'resultFinding.findingId')
     .select(['finding.id', 'finding.title'])
     .where((where) => where.and({subject, subjectId, ruleId}))
-    // A finding that was made before the record had occurrences concerns all of them.
+    // An empty `occurrence` means that the finding was raised when the record had a single result for this rule,
+    // instead of one for each repetition of the duty. Such a finding applies to all repetitions.
     .where('occurrence', 'in', [occurrence, ''])
     .where('finding.state', '<>', 'withdrawn')
     .where(visible(ability, 'inspect', 'Finding', 'finding'))

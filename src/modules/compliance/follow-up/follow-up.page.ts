@@ -22,7 +22,10 @@ import {
 import {isSecretResult} from './record.store.ts'
 import type {ResultExceptionTable} from './tables.ts'
 
-/** What a result's page says of its follow-up, and what this reader may do about it. */
+/**
+ * Builds the follow-up section of a compliance result's page: its assignment, explanation and exceptions, and the
+ * actions that the user may take.
+ */
 export async function followUpModel(deps: Deps, caller: Caller, result: ResultRow, lang: Lang) {
   const {db} = deps
   const t = translator(lang)

@@ -181,7 +181,10 @@ export const accountsWithRole = (db: Reader, today: Day) =>
 
 const cachedRecords = createObjectCache<readonly Module[], {record: Subject; names: string[]; facts: string[]}[]>(1)
 
-/** Each kind of record that rules judge, with the names and facts of its subjects. */
+/**
+ * Lists the record types that compliance rules check, each with the names of its rule subjects and of the fields
+ * (facts) that they expose.
+ */
 const checkedRecordTypes = (modules: readonly Module[]) =>
   cachedRecords(modules, '', () =>
     [...Map.groupBy(listRuleSubjects(modules), ({record}) => record)].map(([record, subjects]) => ({
@@ -194,8 +197,9 @@ const checkedRecordTypes = (modules: readonly Module[]) =>
 const cachedReadable = createObjectCache<Ability, Expression<never> | null>(1)
 
 /**
- * Selects the IDs of the follow-ups that the user may read. The audit trail and attachments call this without the rule
- * catalogue, so the follow-up's stored `fact` is checked in place of its rule.
+ * Selects the IDs of the compliance follow-ups that the user may read. Access normally depends on which fields the rule
+ * tests, but the audit trail and file attachments call this without the rule catalogue. Each follow-up therefore stores
+ * one such field in `fact`, and permission to read that field is checked.
  */
 export const readableFollowUps = (db: Reader, ability: Ability) =>
   cachedReadable(ability, '', () => {
@@ -229,8 +233,9 @@ export function readableExceptions(db: Reader, ability: Ability) {
 }
 
 /**
- * The SQL condition for the exception requests that count as the user's own. A request belongs to the role responsible
- * for the record, and to its author while they are the assignee or have a role. Either must be able to read the result.
+ * Builds the SQL condition for the requests for a rule exception that the user may manage as their own. The user must
+ * be able to read the compliance result. The user must also either have the role responsible for the record, or be the
+ * request's author and still have a role or be assigned to the result.
  */
 export function ownExceptionRequests(db: Reader, ability: Ability) {
   const readable = readableFollowUps(db, ability)

@@ -15,8 +15,8 @@ export const followUpSubject = 'ResultFollowUp'
  */
 export const exceptionSubject = 'ResultException'
 /**
- * The record type used when a second person verifies an exception's scan. It is the result, because no follow-up may
- * exist yet.
+ * The record type to which a second person's check of a scanned exception is attached. The compliance result is used
+ * for this, because its follow-up record may not exist yet.
  */
 export const resultSubject = 'RuleResult'
 export const exceptionMatter = 'rule-exception'
@@ -77,8 +77,9 @@ type ResultState = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'dueOn'
 const needsNoAction = (stage: ResultState) => !resultNeedsAction(stage)
 
 /**
- * Returns the date on which an assignment was done, given the result's states from the assignment onwards. A recurring
- * duty is met both before and after, so it counts as done when its next due date moves.
+ * Returns the date on which the work assigned for a compliance result was completed, given the result's states since
+ * the assignment. This is normally when the result stops needing action. A recurring duty may be compliant both before
+ * and after the work, and is then complete when its next due date moves forward.
  */
 export function findSettlementDate(stages: readonly ResultState[]): Day | null {
   const settled = stages.find((stage, at) => {

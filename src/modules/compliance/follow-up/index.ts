@@ -44,8 +44,8 @@ export const followUpRecords: Record<string, RecordKind> = {
       return !followUp || isSecretResult(deps, followUp)
     },
     hidesFiles: isEvidenceHidden,
-    // A user who may not read a secret follow-up could be the accused in it, so its late entries are hidden even from
-    // auditors.
+    // Auditors can normally review entries that were recorded late. For a secret follow-up, these are hidden from every
+    // user who may not read it, because that user could be the accused.
     isBarred: async () => true,
   },
   // This record type lets an approval request link to the result and its evidence.

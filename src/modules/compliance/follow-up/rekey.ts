@@ -3,7 +3,10 @@ import type {ResultDifference} from '../result.ts'
 import {findResultFollowUp, followUpsOfRecords} from './follow-up.store.ts'
 import {formatResultKey, resultFollowUps} from './follow-up.ts'
 
-/** Keeps follow-ups with their results when the results' occurrences get other keys. */
+/**
+ * Updates follow-ups after a check has changed the `occurrence` key of their compliance results. A follow-up refers to
+ * its result by that key, and would otherwise be orphaned.
+ */
 export async function rekeyFollowUps(tx: Tx, {rekeyed = []}: ResultDifference): Promise<void> {
   const {db} = tx
   const byFormerKey = new Map(

@@ -8,8 +8,8 @@ declare module '#core' {
   }
   interface Permissions {
     /**
-     * `list` allows reading the register of exceptions. `inherit` makes exception requests count as the user's own,
-     * whoever submitted them.
+     * `list` allows reading the register of rule exceptions. `inherit` lets the user manage exception requests that
+     * someone else submitted, as if they were the user's own.
      */
     ResultFollowUp: 'edit' | 'list' | 'inherit'
   }
@@ -29,7 +29,10 @@ export type ResultFollowUpTable = ResultKey & {
   assigneeId: string | null
   assigneeName: string | null
   assignedOn: Day | null
-  /** The ID of the latest past result at the time of the assignment. Only later changes can complete the assignment. */
+  /**
+   * The ID of the latest entry in the result's history at the time of the assignment. Only changes after that entry can
+   * show that the assigned work is complete.
+   */
   assignedAfter: string | null
   dueOn: Day | null
   instruction: string | null

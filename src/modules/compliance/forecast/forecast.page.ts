@@ -13,8 +13,8 @@ import {visibleResults} from '../visible-results.store.ts'
 import {countForecastByRule, storedForecast} from './forecast.store.ts'
 
 /**
- * Lists the forecast breaches that the user may see. The user must be allowed to see the rule's values, because a
- * breach date reveals the date from which it is counted.
+ * Lists the predicted breaches that the user may see. The user must also be allowed to see the values that the rule
+ * tests, because the date of a predicted breach reveals the date from which its deadline runs.
  */
 export async function listVisibleForecast(deps: Deps, reading: ResultViewContext, today: Day, until: Day) {
   const visible = visibleResults(deps.db, deps, reading.ability, undefined, await countForecastByRule(deps.db))

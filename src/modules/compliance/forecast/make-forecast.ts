@@ -8,8 +8,8 @@ import {defaultForecastDays} from './forecast.ts'
 import {type PredictedBreach, predictBreaches} from './predict-breaches.ts'
 
 /**
- * Extra days in the stored forecast, so that it still reaches far enough after midnight, or after a weekend on which
- * its job did not run.
+ * The number of extra days that the stored forecast covers beyond the period shown. The forecast then still covers that
+ * period if it is a few days old, for example because its job did not run over a weekend.
  */
 const spareDays = 3
 

@@ -18,8 +18,8 @@ import type {RecordRange} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 /**
- * A record's facts from a date until the next span begins. `record` is undefined while the record is not subject to
- * checks.
+ * The data that the rules see for one record during a period, which lasts until the next such period begins. `record`
+ * is undefined for a period in which the record is not checked at all.
  */
 type FactSpan = {from: Day; record: RuleRecord | undefined}
 
@@ -28,10 +28,10 @@ type RecordsOnDate = {day: Day; records: Map<string, RuleRecord>}
 const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify(records.get(id))
 
 /**
- * Loads how the facts of a batch of records change from the check date to `until`. Facts can change without any write,
- * as when a transfer takes effect, a term ends or a fiscal year begins. It reads the first and last dates, then bisects
- * for the records that differ or have a known change date (`turns`) in between. The returned `through` is the batch's
- * last ID, or null for the final batch.
+ * Loads how the checked data of a batch of records will change between the check date and `until`. The data can change
+ * without any edit, for example when a transfer takes effect or a term ends. The records are read as of the first and
+ * the last date. A binary search then finds the exact dates for records that differ, or that have a known change date
+ * (`turns`) in between. The returned `through` is the batch's last ID, or null for the final batch.
  */
 export async function loadFutureFactSpans(
   check: CheckContext,
@@ -57,7 +57,8 @@ export async function loadFutureFactSpans(
   const isInBatch = (id: string) =>
     'ids' in which ? which.ids.includes(id) : id > (which.after ?? '') && (through === null || id <= through)
   const ownTurns = turns.filter(({id, day}) => day <= until && (id === null || isInBatch(id)))
-  // A record that is checked only between the first and last dates can be found only through its known change dates.
+  // A record may be subject to checks only for a while in the middle of the period. It then appears on neither the
+  // first nor the last date, so its ID is taken from the known change dates.
   const ids = [...new Set([...idLists.flat(), ...ownTurns.flatMap(({id}) => id ?? [])])].filter(isInBatch)
   const spans = new Map<string, FactSpan[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
 
@@ -130,8 +131,8 @@ function rulesThatMayChange(
   const event = nextEventDate(subject, snapshot)
   return rules.filter((rule) => {
     if (first.record?.occurrences?.[rule.id]?.length) return true
-    // A recurring duty can be undecided for lack of earlier records, and only `evaluateRecords` can tell when that
-    // ends.
+    // The result of a recurring duty is undecided while the duty may have been performed before the office's records
+    // begin. Only a full `evaluateRecords` can tell when that ends, so such a rule is always included.
     if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
     const day = safeRecheckDate(check, rule, snapshot, event)
     return day !== null && day <= until

@@ -3,10 +3,13 @@ import {type LegalFact, shippedLegalFacts} from './legal-source.ts'
 
 type Language = Pick<ResultViewContext, 'lang' | 't'>
 
-/** The certainties that do not imply that any document was read. */
+/** The certainty levels of a legal statement at which nobody is known to have read a source document. */
 const unreadCertainties: readonly LegalFact['certainty'][] = ['recalled', 'doubtful', 'design']
 
-/** Describes the facts that a rule cites. Unknown codes are left out, because an office's own rule may use any text. */
+/**
+ * Describes the statements of law that a rule cites by code, such as DP-03. Unknown codes are skipped, because a rule
+ * that an office added may cite any text.
+ */
 export const describeLegalFacts = (codes: string | string[], language: Language) =>
   [...new Set([codes].flat())]
     .flatMap((code) => shippedLegalFacts().get(code) ?? [])

@@ -30,7 +30,10 @@ const factSchema = z.strictObject({
   sources: z.array(sourceSchema).min(1).nullable(),
 })
 
-/** Where a fact was read. The clause belongs to this publication, which may differ from the fact's instrument. */
+/**
+ * The publication in which a statement of law was found. The clause number refers to this publication, which is not
+ * always the law or regulation itself.
+ */
 type PublicSource = {title: z.infer<typeof bilingual> | null; clause: string | null; address: string | null}
 
 /** A legal fact with the full names of its instruments and publications in place of their keys. */
@@ -78,7 +81,10 @@ export function loadLegalFacts(folder: string): ReadonlyMap<string, LegalFact> {
   return facts
 }
 
-/** Returns the facts that come with Mukda. The files are read on first use, not at start-up. */
+/**
+ * Returns the statements of law that come with Mukda, keyed by codes such as DP-03. The files are read on first use,
+ * not at start-up.
+ */
 export const shippedLegalFacts = once(() =>
   loadLegalFacts(fileURLToPath(new URL('../../../../rules/sources/', import.meta.url))),
 )

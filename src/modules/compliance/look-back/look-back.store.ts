@@ -7,7 +7,10 @@ import type {ResultRefColumns} from '../tables.ts'
 export const lookBackViews = ['differences', 'known-then', 'known-now'] as const
 export type LookBackView = (typeof lookBackViews)[number]
 
-/** A result's outcome as known then and as known now. An outcome is null if the record was not checked. */
+/**
+ * A result's outcome for a past date, in two versions: as stored at that time, and as recalculated from today's
+ * records. An outcome is null if the record was not checked in that version.
+ */
 type ComparedResult = Omit<ResultRefColumns, 'id' | 'unitId'> &
   Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 

@@ -24,8 +24,8 @@ import {
 } from './removal.ts'
 
 /**
- * Records each breach that a check is about to end, with its cause. Secret subjects are skipped, because they appear in
- * no compliance statement.
+ * Logs each breach that disappears in the current compliance check, with the reason why. Breaches of secret record
+ * types are skipped, because no compliance statement reports them.
  */
 export async function recordRemovedBreaches(
   {db}: Tx,
@@ -72,8 +72,8 @@ async function findRemovalCause(
   const isNew = breach.since >= check.asOf
   async function byLaw(cause: LawCause) {
     const author = await findLawChangeAuthor(db, cause, ruleId, check.before.asOf ?? check.asOf)
-    // A breach that was found today and removed by a change without an alert is ignored, because the office is still
-    // being set up.
+    // A breach is not logged if it first appeared today and was removed by a change of rules or settings that raised no
+    // alert. That combination means that the office is still being set up.
     if (isNew && !author) return null
     return !author && isDueToRelease(check, breach, cause)
       ? toRemovalCause('release', null, false)
@@ -85,7 +85,8 @@ async function findRemovalCause(
   const editor = await findLastRecordEditor(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
   const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
-  // The setting for when the records begin determines which periods are owed, and from when.
+  // The date on which the office's records begin decides which periods of a recurring duty are checked. If such a
+  // period's breach disappears after the configuration changed, that setting is taken as the cause.
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
   const ofLaw = found && (isLawNew || !editor) && detectLawCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
@@ -106,8 +107,8 @@ const isRuleVersionReplaced = ({periods}: CheckContext, {ruleId, fingerprint}: R
   !periods.get(ruleId)?.some((period) => period.fingerprint === fingerprint)
 
 /**
- * Whether a rule change with no known author came with a Mukda release. It could otherwise be an office's change with a
- * future start date.
+ * Whether a breach disappeared because a Mukda update changed the rule. This is asked when no user is known to have
+ * changed it. The other possibility is an earlier change by the office that has only now come into force.
  */
 function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: LawCause): boolean {
   const {ruleId, asOf} = breach
@@ -118,8 +119,8 @@ function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: Law
 }
 
 /**
- * Whether a breach ended because an act was entered afterwards for another occurrence, which restarts the following
- * intervals.
+ * Whether the breach of a repeating duty disappeared because the user later recorded the duty as performed for another
+ * interval. Such an entry shifts the deadlines of all following intervals.
  */
 const isShiftedByAct = (breach: RuleResultTable, differing: ResultDifference['differing']): boolean =>
   breach.occurrence !== '' &&

@@ -1,5 +1,6 @@
-// Classifies why a breach stopped counting. Every such change passes through a check, so the check distinguishes a real
-// remedy from a mere removal.
+// Classifies why a breach is no longer reported. A breach can disappear only during a compliance check. The check
+// therefore decides whether the duty was really fulfilled, or whether the breach only vanished, for example because a
+// date or a rule was changed.
 import {isReference, listRuleComparisons, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {parseGrounds} from '../grounds.ts'
@@ -18,13 +19,14 @@ export const lawCauses = ['rule', 'setting', 'holiday', 'release'] as const
 export type LawCause = (typeof lawCauses)[number]
 
 /**
- * Why a breach stopped counting. The labels are the messages `statement.cause.<cause>`. `release`, `recorded`,
- * `renewed` and `lapsed` raise no alert.
+ * The reason why a breach is no longer reported. The labels are the messages `statement.cause.<cause>`. The causes
+ * `release`, `recorded`, `renewed` and `lapsed` raise no alert.
  */
 export type RemovalCause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
 /**
- * A breach that stopped counting. `changedBy` is the account that last changed the record, rule or setting, if known.
+ * A log entry for a breach that is no longer reported. `changedBy` is the account that last changed the record, rule or
+ * setting, if known.
  */
 export type RemovedBreach = ResultRefColumns & {
   occurrence: string
@@ -58,8 +60,9 @@ const isRecurringRule = ({versions}: Rule): boolean =>
   )
 
 /**
- * Classifies how a change to the record ended its breach. `earlier` holds the breach's former grounds, because a late
- * date can be cleared first and then entered again.
+ * Classifies the edit to a record that made its breach disappear. `earlier` holds the reasons that were stored for the
+ * breach in previous checks. They are needed to notice a late date that was first erased and then entered again as an
+ * earlier date.
  */
 export function classifyRecordChange(
   rule: Rule,
@@ -74,7 +77,8 @@ export function classifyRecordChange(
   const isRenewal = isRecurringRule(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
   if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'
-  // A duty with several steps gets a new deadline when the missing step is recorded, which does not count as redating.
+  // In a duty with several stages, recording the missing stage moves the deadline on to the next stage. That new
+  // deadline must not be mistaken for someone having changed a date (`redated`).
   const lacking = new Map(failed.map(({fact, actual}) => [fact, String(actual)]))
   const isFilled = reasonsIn(found.grounds).some(
     ({fact, actual}) => fact in rule.subject.facts && lacking.has(fact) && lacking.get(fact) !== String(actual),

@@ -79,7 +79,8 @@ export async function proposeStatementEdition(
 ): Promise<string> {
   const {db} = tx
   const row = await lockDraft(tx, id, null)
-  // No check may change a result between the queries that count them.
+  // Blocks compliance checks while the figures are read, so that no result changes between one counting query and the
+  // next.
   await acquireCheckLock(db)
   const figures = await readOfficeFigures(deps, db, row.fiscalYear)
   const secret = await readSecretTallies(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))

@@ -29,8 +29,8 @@ const editionRoute = editionPath(':id')
 const reason = field.omissible(field.textarea(500, {help: true}))
 
 /**
- * Returns null for a text that equals Mukda's suggestion. Such a text is not stored, so that the suggestion keeps
- * following the records.
+ * Returns null if the user left Mukda's suggested text unchanged. The text is then not stored, so it is generated
+ * afresh and stays up to date when the records change.
  */
 const nullIfSuggested = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
 

@@ -25,7 +25,10 @@ export const listStatementEditions = cached((db, year: number) =>
 export const deleteSecretResults = (db: Writer, statementId: string) =>
   db.deleteFrom('statementSecretResult').where('statementId', '=', statementId).execute()
 
-/** The frozen secret results that a reader may know of today. Even an overseer may be barred from a case. */
+/**
+ * Loads the counts of secret results that were saved with a compliance statement, limited to the records that the user
+ * may see today. Even a user with an oversight role may be excluded from a particular case.
+ */
 export async function frozenSecretTallies(
   db: Reader,
   statementId: string,

@@ -8,12 +8,15 @@ import type {StatementRemedies} from './statement.ts'
 
 declare module '#core' {
   interface Permissions {
-    /** `inspect` opens the secret annex. */
+    /** `inspect` is the permission to read the statement's secret annex. */
     ComplianceStatement: 'read' | 'propose' | 'inspect'
   }
   interface Database {
     complianceStatement: StatementEdition
-    /** The frozen results of one secret record. `tally` is a `Tally` as JSON. */
+    /**
+     * The result counts of one secret record, saved when the statement was submitted. `tally` is a `ResultTally` as
+     * JSON.
+     */
     statementSecretResult: {
       id: string
       statementId: string

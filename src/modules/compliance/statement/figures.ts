@@ -1,4 +1,5 @@
-// Reads the figures of the office's statement, of its secret annex, and of one reader's extract.
+// Loads the result counts for the office's yearly compliance statement, for its secret annex, and for an extract that
+// covers only what one user may see.
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import {type Rule, ruleAuthorities} from '#core/rules'
@@ -54,8 +55,9 @@ function tallyStatus({outcome, isLate, isOpen}: ResultGroup, {source}: Complianc
 }
 
 /**
- * Whether a group's failures are departures from good practice and not breaches of law. `rule` has its certainty as of
- * the year's last day, so that a later confirmation does not turn that year's practice into law.
+ * Whether a group of failed results only departs from good practice, instead of breaking the law. `rule` must be the
+ * rule as it stood on the year's last day. If its legal basis was confirmed later, that year's failures do not become
+ * breaches of law in retrospect.
  */
 function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGroup): boolean {
   if (missed) return true
@@ -172,11 +174,14 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
   }
 }
 
-/** Counts the secret results of each record: all of them, or those that a reader may know of. */
+/** Counts the secret compliance results of each record. Pass `among` to count only the results that a user may see. */
 export const readSecretTallies = async (deps: Deps, db: Reader, period: ComplianceYear, among?: SqlCondition) =>
   (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
 
-/** Counts the results that a reader may know of. Secret subjects are left out even for their readers. */
+/**
+ * Counts the compliance results that the user may see. Results of secret record types are left out, even if the user
+ * may read those records.
+ */
 export async function readVisibleFigures(
   deps: Deps,
   ability: Ability,

@@ -15,8 +15,8 @@ import type {ComplianceYear} from '../year.ts'
 import {inBothLanguages, type StatementRemoval} from './statement.ts'
 
 /**
- * Loads the breaches that stopped counting in a year. `row` names the record and its editor, and `removal` is
- * anonymous.
+ * Loads the breaches that ceased to be reported during a year, for example because a record or rule was changed. In
+ * each entry, `row` identifies the record and the user who changed it, and `removal` is a description without names.
  */
 export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: ComplianceYear, among: SqlCondition) {
   const rows = await listRemovalsInPeriod(db, among, draftRemovalCondition(db, deps), fiscalYearStart(year), asOf)
@@ -40,7 +40,10 @@ export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: Complia
   })
 }
 
-/** Says how results are counted, from which days, which modules are off, and which rules were changed for the past. */
+/**
+ * Builds the notes on what a compliance statement covers: how results are counted, the dates from which records were
+ * kept, the disabled modules, and the rules that were changed retroactively.
+ */
 export async function describeStatementScope({clock}: Deps, db: Reader, {year, asOf, source}: ComplianceYear) {
   const setting = await readSettings(db, settingKeys, clock.today())
   const begun = settingKeys.filter((key) => key.startsWith('records.') && setting(key))

@@ -1,4 +1,5 @@
-// The breaches that ceased to count in a year, with the records and editors that no statement names.
+// The page of breaches that ceased to be reported during a year. Unlike the compliance statement, it names the records
+// and the users who changed them.
 import {canSome, type Deps} from '#core'
 import {type PageReader, pageHead} from '#web'
 import {isSecretResult} from '../follow-up/record.store.ts'

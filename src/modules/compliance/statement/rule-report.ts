@@ -24,8 +24,8 @@ const failuresOf = (tallies: readonly ResultTally[], ruleId: string) =>
   tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isFailure(tally)))
 
 /**
- * Suggests the remedy for a rule's failures. The rule's own remedy asks for the missing act, so once no failure is
- * open, preventing a recurrence is suggested instead.
+ * Suggests the corrective action for a rule's failures. The rule's standard remedy is to do what is still missing. If
+ * no failure can be fixed any more, the suggestion is to prevent a recurrence instead.
  */
 export function proposeRemedy(tallies: readonly ResultTally[], {id, remedy}: StatementRule, lang: Lang): string {
   const failed = failuresOf(tallies, id)
@@ -33,7 +33,10 @@ export function proposeRemedy(tallies: readonly ResultTally[], {id, remedy}: Sta
   return isOver ? translator(lang)('statement.preventRecurrence') : remedy[lang]
 }
 
-/** Proposes as owner the role that keeps the records, and the units that failed unless a unit could identify a person. */
+/**
+ * Suggests who should carry out the corrective action for a rule: the role responsible for the records, and the units
+ * with failures. Units are not named for records about individuals, because a small unit could identify the person.
+ */
 export function proposeRemedyOwner(tallies: readonly ResultTally[], {id, keepers}: StatementRule, lang: Lang): string {
   const t = translator(lang)
   const failed = failuresOf(tallies, id).filter(({isPersonal}) => !isPersonal)
@@ -143,7 +146,10 @@ function countsOfRule(figures: StatementFigures, id: string) {
   }
 }
 
-/** Lists the rules whose counts today are not the frozen ones. A renamed rule or unit is no difference. */
+/**
+ * Lists the rules whose result counts today differ from the counts saved in a compliance statement. Renaming a rule or
+ * unit does not count as a difference.
+ */
 export function compareFigures(frozen: StatementFigures, current: StatementFigures, lang: Lang) {
   const t = translator(lang)
   const rules = new Map([...current.rules, ...frozen.rules].map((rule) => [rule.id, rule]))

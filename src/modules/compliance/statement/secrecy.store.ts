@@ -24,7 +24,8 @@ const nonSecretRecordQueries: Partial<Record<Subject, Expression<unknown>>> = {
   Resolution: sql`select 1 from resolution join committee on committee.id = resolution.committee_id
     left join agenda_item on agenda_item.id = resolution.item_id
     where resolution.id = rule_result.subject_id and coalesce(agenda_item.secrecy, 'open') = 'open' and ${isOpenCommittee}`,
-  // A meeting with secret matters counts too. People know that it took place, so its absence would reveal those matters.
+  // A meeting is treated as non-secret even if some of its agenda items are secret. People know that the meeting took
+  // place, so leaving it out of the statement would reveal that it had secret items.
   Meeting: sql`select 1 from meeting join committee on committee.id = meeting.committee_id
     where meeting.id = rule_result.subject_id and ${isOpenCommittee}`,
 }
@@ -39,12 +40,15 @@ export const isWhollySecret = (modules: readonly Module[], {secret, record}: Rul
   (recordKinds({modules}).get(record)?.isSecret !== undefined && !nonSecretRecordQueries[record])
 
 /**
- * A rule that is not treated as disciplinary. A penalty is only one of its five conditions, so the number of its
- * breaches reveals no penalty.
+ * The rule on eligibility for a pay rise. It looks at disciplinary penalties, but its figures need not be secret: a
+ * penalty is only one of five conditions, so the number of breaches does not reveal that anyone was penalised.
  */
 const eligibilityRule = 'civil-service/pay-rise-eligibility'
 
-/** The ids of the rules whose figures would reveal discipline, including the office's rules that have been revoked. */
+/**
+ * Lists the IDs of the rules whose result counts would reveal disciplinary cases. Rules that the office added and later
+ * revoked are included.
+ */
 export function disciplinaryRuleIds(deps: LawDeps): string[] {
   const names = listRuleSubjects(deps.modules).flatMap(({subject: {facts}}) =>
     Object.keys(facts).filter((name) => facts[name]?.disciplinary),
@@ -57,8 +61,8 @@ export function disciplinaryRuleIds(deps: LawDeps): string[] {
 }
 
 /**
- * Whether the JSON of a rule change tests a fact. A rule names facts as JSON values, while its test cases name them
- * only as keys.
+ * Whether a rule change's JSON has a condition on the given field (fact). Searching for the name as a JSON value is
+ * enough, because conditions use field names as values, whereas test cases use them only as keys.
  */
 const readsFact = (content: string, name: string): boolean => new RegExp(`"${name}"(?!:)`).test(content)
 

@@ -13,7 +13,10 @@ import {writeExtractOrAnnex} from './statement-text.ts'
 
 const thai = translator('th')
 
-/** Returns the annex with the secret results that this reader may know of, and notes on how they have changed since. */
+/**
+ * Builds a compliance statement's secret annex from the secret results that the user may see. Also returns notes on how
+ * those results have changed since the statement was submitted.
+ */
 export async function drawSecretAnnex(
   deps: Deps,
   {ability, lang, t}: PageReader,

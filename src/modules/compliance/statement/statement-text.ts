@@ -145,7 +145,10 @@ export function writeStatement(figures: StatementFigures, written: StatementStaf
   }
 }
 
-/** Writes an extract or the secret annex. Both depend on their reader, so they have a notice and no conclusion. */
+/**
+ * Builds the text of a user's extract of the compliance statement, or of its secret annex. The content of both depends
+ * on what the user may see, so they carry an explanatory notice instead of a conclusion.
+ */
 export const writeExtractOrAnnex = (figures: StatementFigures, notice: string, office: string): StatementText => ({
   office,
   summary: [textBlock(notice), headingBlock('1. ผลการตรวจโดยสรุป'), ...summaryBlocks(figures)],

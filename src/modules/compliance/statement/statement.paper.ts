@@ -168,8 +168,8 @@ export const statementApproval: ApprovalKind = {
       },
     }
   },
-  // The figures are dated, so later changes do not block the signature. Only a breach that is missing from a closed
-  // year's statement does.
+  // The statement says on which date its figures were counted, so later changes normally do not prevent signing it. The
+  // exception is a statement for a finished year, if more breaches have been found for that year since.
   async drifted(deps, db, {subjectId}) {
     const row = await statementEditionById(db, subjectId)
     if (!row?.figures || (await figuresOfEdition(deps, db, row)).source === 'standing') return []

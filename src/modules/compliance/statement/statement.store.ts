@@ -27,8 +27,8 @@ type Source = ResultSource &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
 
 /**
- * Builds the SQL for the date that places a result in a year. An undated result counts on the date it was found if it
- * is breached, and otherwise in no year.
+ * Builds the SQL for the date that decides which fiscal year a result belongs to. If the result has no date of its own,
+ * a breach belongs to the year in which it was found, and any other result to no year.
  */
 function countingDateSql(table: string) {
   const row = sql.raw(table)
@@ -38,8 +38,8 @@ function countingDateSql(table: string) {
 const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreachUrgency} or rule_result.outcome = 'due')`
 
 /**
- * Selects the current results that concern a year. They take precedence over year-end results, so that late acts, late
- * entries and corrections count.
+ * Selects the current compliance results that belong to a year. They take precedence over the results stored at the
+ * year's end, so that the statement reflects duties performed, entered or corrected since then.
  */
 function currentResults({year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const day = countingDateSql('rule_result')
@@ -60,26 +60,33 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
   where other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
   and other.rule_id = rule_result.rule_id and (${condition}))`
 
-/** The results of a closed year's last day for which today's results have no counterpart, as when a person has left. */
+/**
+ * Selects the results that were stored on the last day of a finished year and have no equivalent among the current
+ * results, for example because the official has since left.
+ */
 function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const isSeparate = source === 'checked'
   const {from, where} = isSeparate ? separateCheckSource(asOf) : resultsReplacedSince(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
   const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
   const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`
-  // A result from before a rule had occurrences has the empty key, or the key of whichever occurrence continued it.
+  // Decides whether the year-end result and the current result (`other`) are about the same instance of a duty. Their
+  // `occurrence` keys may differ: a result from before the rule had one result per repetition has an empty key, or the
+  // key of the repetition that took it over.
   const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
     or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
   const todaysDay = countingDateSql('other')
-  // An undated breach that was later corrected stays a failure of its year, unless the correcting act is dated within
-  // that year.
+  // A breach without a date of its own still counts against its year after it has been corrected, unless the correction
+  // is dated within that year.
   const isCountedToday = sql`${isSameDuty} and ${todaysDay} <= ${asOf}
     and (${ownDay} is not null or other.outcome = 'breached' or ${todaysDay} >= ${fiscalYearStart(year)})`
-  // A recurring duty without occurrences reuses its result for the next period.
+  // Some recurring duties have a single result instead of one per period. Their current result is about the next
+  // period, not the one that was checked at the year's end.
   const isRenewed = sql`(other.occurrence = '' and other.next_on is not null)`
   const isDatedToday = sql`${isSameOccurrence} and not ${isRenewed}
     and (${ownDay} is not null or (other.outcome = 'breached' and other.counts_on is not null))`
-  // Occurrences cover the whole history of a duty, so they replace the single result of an earlier release.
+  // An earlier Mukda release stored one result where there is now one for each repetition of the duty. The new results
+  // cover the duty's whole history, so they replace the old one.
   const isSplit = sql`rule_result.occurrence = '' and other.occurrence <> ''`
   const isReplaced = hasCurrent(
     sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}) or (${isSplit}))`,
@@ -88,8 +95,8 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {
     from,
-    // A separate as-of check adds only its failures. Its other results are among today's results, or are no longer
-    // checked.
+    // If the year's last day was checked retrospectively, only the breached and due results of that check are added.
+    // Its other results either also exist among the current results, or are about records that are no longer checked.
     where: [
       ...where,
       sql`not ${isReplaced}`,

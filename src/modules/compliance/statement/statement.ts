@@ -29,8 +29,9 @@ export type StatementRule = {
 }
 
 /**
- * The statuses of a breach: done `late`, still `open`, or `past`. `past` means that the act was done wrongly or can no
- * longer be done, or that the breach ended after the year closed.
+ * The statuses of a breach in a compliance statement. `late`: the duty was performed after its deadline. `open`: the
+ * breach can still be fixed. `past`: the duty was performed incorrectly or can no longer be performed, or the breach
+ * ended only after the year's end.
  */
 export const breachStates = ['late', 'open', 'past'] as const
 
@@ -43,7 +44,7 @@ export type ResultTally = {
   isExcepted: boolean
   /** The breach belongs to an earlier year. */
   isOlder: boolean
-  /** Each record is about one person, whom the name of a small unit would identify. */
+  /** Whether the counted records are each about one person. Naming a small unit could then identify that person. */
   isPersonal: boolean
   unit: string | null
   count: number
@@ -87,8 +88,8 @@ export const readStatementFigures = frozenJsonReader(
 export type StatementRemedies = Record<string, {owner: string | null; remedy: string | null}>
 
 /**
- * The count columns promised to API and workbook users. `checked` is the total, and each result is in exactly one of
- * the other columns.
+ * The count columns that API clients and workbook users rely on, which must stay stable. `checked` is the total, and
+ * each result is counted in exactly one of the other columns.
  */
 export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
@@ -163,8 +164,8 @@ export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: Stateme
 }
 
 /**
- * Describes a breach that stopped counting. The `record` field is promised to API clients, but holds only a
- * placeholder.
+ * Builds the statement's row for a breach that is no longer reported. The `record` field holds only a placeholder, and
+ * exists for compatibility with API clients.
  */
 export function removalLine({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
   const t = translator(lang)

@@ -40,8 +40,8 @@ async function lockDraftAssessment(tx: Tx, id: string): Promise<AssessmentTable>
 }
 
 /**
- * Locks a draft assessment and increments its version before its rows change, so that a head cannot submit rows that
- * they have not seen.
+ * Locks a draft assessment and increments its version, before any of its rows is changed. An agency head who opened the
+ * submission form earlier then gets a conflict, instead of submitting rows that they have not seen.
  */
 async function lockForRowChange(tx: Tx, id: string): Promise<AssessmentTable> {
   const assessment = await lockDraftAssessment(tx, id)
@@ -134,10 +134,10 @@ async function submitFromPaper(
 }
 
 /**
- * Records an agency's assessment (ปค.4 and ปค.5) that came by letter. The scan is the official copy, so the secretary
- * enters only what will be merged.
- * @throws Refusal conflict: the assessment is already submitted, or has rows copied from last year that the letter may
- * lack
+ * Records that an agency sent its internal control assessment (forms ปค.4 and ปค.5) as a paper letter. The scan is the
+ * official copy, so the secretary types in only the parts needed for the province's report.
+ * @throws Refusal conflict: the assessment is already submitted, or has rows copied from last year that may not be in
+ * the letter
  */
 export async function recordAssessmentFromPaper(
   tx: Tx,
@@ -157,7 +157,7 @@ export async function recordAssessmentFromPaper(
 }
 
 /**
- * Checks that the paper record still describes the assessment's current submission.
+ * Checks that an assessment which was submitted by paper letter has not been sent back to the agency since.
  * @throws Refusal conflict: the assessment has been returned since
  */
 function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): void {

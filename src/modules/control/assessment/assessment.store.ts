@@ -125,7 +125,10 @@ async function findMergedUnits(db: Reader, unitId: string, fiscalYear: number): 
   return unitIds
 }
 
-/** Returns the improvements that merged agencies last promised, and that no submitted assessment has followed up. */
+/**
+ * Lists the improvements that this agency inherits from agencies that were merged into it. They were promised in those
+ * agencies' last assessments, and no submitted assessment has reported on them yet.
+ */
 async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTable): Promise<ControlRowTable[]> {
   const mergedIds = await findMergedUnits(db, unitId, fiscalYear)
   const last = await Array.fromAsync(mergedIds, (id) => findLastSubmitted(db, id, fiscalYear))

@@ -1,4 +1,5 @@
-// An agency's own assessment: the components of ปค.4 and the rows of ปค.5.
+// An agency's self-assessment of internal control. Form ปค.4 evaluates the five components of internal control, and
+// form ปค.5 lists the risks with their controls.
 
 import {type Ability, can} from '#core'
 import type {Message} from '#lib'

@@ -155,7 +155,8 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
 }
 
 /**
- * Locks the plan of a paper record, and checks that the record is still its latest signature.
+ * Locks a risk plan in order to correct or withdraw a signature that was given on paper and entered later. That
+ * signature must still be the plan's latest.
  * @throws Refusal conflict: the plan was revised or reported on since
  */
 async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
@@ -165,8 +166,8 @@ async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
 }
 
 /**
- * Locks a plan that was approved on paper, and also checks that it has no report, because a paper report may have the
- * same date as the approval.
+ * Locks a risk plan whose approval was given on paper, and checks that no report on its results has been recorded
+ * since. Comparing signature dates is not enough, because a report may be dated the same day as the approval.
  * @throws Refusal conflict
  */
 async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {

@@ -190,7 +190,8 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
-    // Older requests had the caveat about risk levels in their body, and must keep their frozen text.
+    // Older approval requests printed the caveat about risk levels in the document's body instead of in a note. They
+    // must be regenerated in the same way, so that their text stays as submitted.
     const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
     const body = shippedBody({
       kind: controlMatters[which],

@@ -196,8 +196,8 @@ export async function sendReport(tx: Tx, id: string, {formsSent = [], ...input}:
 }
 
 /**
- * Whether a report is signed and can be amended. A signature that was recorded from paper is undone by withdrawing its
- * paper record instead.
+ * Whether a signed report can be reopened for amendment. This does not apply to a report that was signed on paper and
+ * entered later: the user withdraws that entry instead.
  */
 export const isReportAmendable = async (db: Reader, {id, signedOn}: ReportTable): Promise<boolean> =>
   signedOn !== null && (await listPaperEntries(db, {subject: reportSubject, id})).length === 0
@@ -212,7 +212,8 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
   if (!(await isReportAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
   const merged = parseMergedReport(report)
   const {state, addressee, signedOn, signature, sentOn, letter} = report
-  // The snapshot omits an earlier amendment's snapshot, so that snapshots do not nest.
+  // Saves the signed content so that it can be restored if this amendment is dropped. Any such backup from an earlier
+  // amendment is removed first, so that backups do not nest.
   const signed = JSON.stringify({...merged, amends: merged?.amends && {...merged.amends, before: undefined}})
   const before = {
     report: {
@@ -251,7 +252,8 @@ export const amendmentWithdrawal = controlReports.withdrawal({
     const review = await findControlReview(tx.db, report.id)
     if (!before || !review) throw conflict('control.problem.noAmendment')
     const isVoid = review.state === 'void'
-    // Voiding raises the review's version by one. Any further increase means that the auditors changed the review.
+    // Amending the report may have voided the auditors' review, which increments the review's version once. Any further
+    // increase means that the auditors have edited the review since.
     if (
       review.version !== before.review + Number(isVoid) ||
       before.agencies !== (await agencyVersions(tx.db, report.id))
@@ -297,7 +299,10 @@ async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Prom
   if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
 }
 
-/** Signs ปค.6 with the stated date, or today's. Signing again with another stated date corrects the date. */
+/**
+ * Signs the auditors' review of the internal control report (form ปค.6), dated `statedDay` or else today. Signing again
+ * with a different date corrects the date.
+ */
 export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
   const {report, review} = await lockForUpdate(tx, id, 'sign')
   if (reportAndReviewVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
@@ -318,8 +323,9 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
 }
 
 /**
- * Records a report that the governor signed on paper before it was entered. Its content in Mukda counts as signed only
- * if it was merged and reviewed by that date. Otherwise only the scan shows what was signed.
+ * Records that the governor signed an internal control report on paper. The content stored in Mukda is treated as the
+ * signed text only if the agencies' assessments had been merged and reviewed in Mukda by that date. Otherwise the scan
+ * is the only record of what was signed.
  */
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
   const report = await lockOpenReport(tx, id, version)
@@ -371,7 +377,8 @@ export const controlReportSignedPaperAct: PaperAct = {
     if (!merged) throw conflict('control.problem.notSigned')
     await withdrawEarlierApproval(tx, entry, reason)
     const {onPaper, ...rest} = merged
-    // Only a merge sets the addressee, so a report without one has no merged content to keep.
+    // The addressee is set only when the agencies' assessments are merged. A report without an addressee was therefore
+    // never merged in Mukda, and has no content to keep.
     const content = report.addressee === null ? null : JSON.stringify(rest)
     const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
     await controlReports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})

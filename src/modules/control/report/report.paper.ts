@@ -42,8 +42,8 @@ const auditorDisagreementText = 'โดยเห็นว่าการคว�
 const governorOf = ({province}: MergedReport) => `ผู้ว่าราชการ${province}`
 
 /**
- * Builds the certificate (ปค.1). It states management's own conclusion, and discloses if the auditors signed a worse
- * one.
+ * Builds the internal control certificate (form ปค.1). It states management's conclusion on whether internal control is
+ * adequate. If the auditors' signed review is less favourable, the certificate says so.
  */
 function formOne(report: ReportTable, merged: MergedReport, review: ReviewTable | undefined): ControlFormPage {
   const {fiscalYear, addressee, conclusion} = report
@@ -208,7 +208,8 @@ export const certificateApproval: ApprovalKind = {
         shipped: shippedRequest,
         required: {
           แบบรายงาน: [...leaves, ...annexes].flatMap(toEmbeddedBlocks),
-          // The auditors signed this opinion, so the proposer cannot remove it.
+          // The sentence about the auditors' dissenting opinion is a required part of the text. The auditors signed
+          // that opinion, so the user who submits the report may not edit it out.
           ความเห็นต่างของผู้ตรวจสอบภายใน: isDisputedByAuditors(merged, review) ? auditorDisagreementText : '',
         },
         optional: {

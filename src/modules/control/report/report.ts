@@ -41,7 +41,11 @@ export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedConten
   mergedContentSchema,
 )
 
-/** What dropping an amendment restores, and the versions that show whether others have worked on it. */
+/**
+ * A backup taken when a signed report is reopened for amendment. `report` holds the values to restore if the amendment
+ * is dropped. `agencies` and `review` are the versions of the assessments and of the auditors' review, to detect
+ * whether those have changed since.
+ */
 type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
 
 const verdicts = ['adequate', 'inadequate'] as const

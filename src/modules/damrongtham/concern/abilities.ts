@@ -1,5 +1,5 @@
-// Turns a user's bars (exclusions from matters) into prohibitions, so that every `can` and `visible` check respects
-// them.
+// A user can be barred from a complaint, for example one that concerns them. This file turns those bars into permission
+// rules, so that every `can` and `visible` check hides the complaint.
 import {type ActorLinkName, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -20,8 +20,9 @@ const barListName = (tie: BarListKind): ActorLinkName => `damrongtham.barred-${t
 
 export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
-  // A user who reads matters through their own role, such as a deputy acting for the governor, does not inherit the
-  // bars of the position they act for.
+  // A user who acts for an office holder is normally also barred from the complaints from which that holder is barred.
+  // This does not apply if the user's own role gives access to complaints, as for a deputy governor acting for the
+  // governor.
   const standsInFor = hasRole(actor, ...matterReaderRoles)
     ? []
     : actor.mandates.filter(({office}) => office !== 'unit-head')
@@ -31,7 +32,8 @@ export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
 
 export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
   const among = (tie: BarListKind) => ({$in: tied(barListName(tie))})
-  // If the head of the centre is barred from a matter, the centre's officers may close it.
+  // If the head of the Damrongtham complaint centre is barred from a complaint, the centre's officers may close that
+  // complaint instead.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return
   forbid(['list', 'read', 'edit', 'settle'], matterSubject, {id: among('matters')})

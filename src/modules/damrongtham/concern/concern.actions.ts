@@ -13,8 +13,8 @@ import {detectMentionBars} from './mention.ts'
 type Matter = Pick<MatterTable, 'id' | 'unitId'>
 
 /**
- * Bars people from a matter. It skips bars that the matter already has, and any that would exclude the last of the
- * centre's staff.
+ * Denies people access to a matter by adding access bars. A bar is skipped if the matter already has it, or if it would
+ * leave no member of the centre's staff able to read the matter.
  * @returns whether any bar was added
  */
 export async function addMatterBars(tx: Tx, {id, unitId}: Matter, requested: readonly MatterBar[]): Promise<boolean> {
@@ -47,8 +47,8 @@ async function liftBars(tx: Tx, {unitId}: Matter, lifted: readonly BarTable[], r
 }
 
 /**
- * Raises an alert about a matter. The head of HR sees alerts without reading matters, so a barred head of HR is marked
- * as concerned and cannot acknowledge it.
+ * Raises an alert about a matter. The head of HR can see alerts even without access to matters. If the head of HR is
+ * barred from this matter, the alert is marked as concerning them, so that they cannot acknowledge it.
  */
 export async function raiseMatterAlert(tx: Tx, {id, unitId}: Matter, key: string): Promise<void> {
   const existing = await listMatterBars(tx.db, id)
@@ -60,8 +60,9 @@ export async function raiseMatterAlert(tx: Tx, {id, unitId}: Matter, key: string
 export const isConfirmedBar = ({why}: MatterBar): boolean => why !== 'mentioned'
 
 /**
- * Replaces the bars that were detected in the text with those from the centre's answer on whom the matter concerns. The
- * caller must record the answer's date on the matter.
+ * Applies the staff's answer to the form question 'Whom does this matter concern?'. The people named in the answer are
+ * barred from the matter, replacing the provisional bars on people detected in its text. The caller must record the
+ * answer's date on the matter.
  */
 export async function applyConcernAnswer(tx: Tx, matter: Matter, answer: readonly MatterBar[]): Promise<void> {
   const mentioned = (await listMatterBars(tx.db, matter.id)).filter((bar) => !isConfirmedBar(bar))
@@ -103,8 +104,8 @@ export async function correctConcern(tx: Tx, id: string, input: ConcernCorrectio
   if (problems.length > 0) throw invalid(problems)
   await liftBars(tx, matter, lifted, input.reason)
   await applyConcernAnswer(tx, matter, answer.bars ?? [])
-  // `centreOnly` lasts until triage. It is cleared here for a matter that was merged or closed without triage, because
-  // none will follow.
+  // `centreOnly` hides a matter from users outside the centre, and triage normally clears the flag. A matter that was
+  // merged or closed before triage will never be triaged, so its flag is cleared here.
   const unsorted = matter.state === 'new' ? matter.centreOnly : null
   await matters.change(tx, matter, {concernAskedOn: tx.today, centreOnly: unsorted}, 'concern-answered')
 }

@@ -61,8 +61,8 @@ export const concernChoices = async ({db, clock}: Deps, provinceId: string) => (
 })
 
 /**
- * Prefills the form with the people whom the text mentions, so that they regain access only if a user deliberately
- * removes them.
+ * Prefills the form that asks whom a matter concerns with the people mentioned in the matter's text. Those people are
+ * provisionally barred from the matter, and regain access only if a user deliberately removes them from the form.
  */
 export function concernValues(existingBars: readonly MatterBar[]) {
   const mentioned = existingBars.filter(({why}) => why === 'mentioned')

@@ -88,8 +88,8 @@ export const listMatterRoleHolders = (db: Reader, day: Day): Promise<MatterRoleH
     .execute()
 
 /**
- * The user whose bars are looked up. `headed` lists the agencies that they head, `ownPosts` their positions, and
- * `offices` the positions that they act for.
+ * The user whose access bars are looked up. `headed` lists the agencies that the user heads, `ownPosts` the user's own
+ * positions, and `offices` the positions that the user fills on someone else's behalf.
  */
 type BarLookup = {
   accountId: string | null
@@ -159,8 +159,9 @@ const officerBarredRecordsQuery = cachedQuery((db: Reader, lookup: BarLookup) =>
 )
 
 /**
- * Lists the records from which a user is barred. It runs whenever permissions are built, so a cheap query first rules
- * out the many users with no bar. `standsInFor` holds the mandates that are the user's only access to matters.
+ * Lists the records from which a user is barred. This runs whenever permissions are built, so a cheap query first rules
+ * out the many users with no bar. If the user can read matters only by acting for another official, `standsInFor` lists
+ * the mandates to do so.
  */
 export async function listBarredRecords(
   db: Reader,

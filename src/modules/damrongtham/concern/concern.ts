@@ -55,7 +55,7 @@ export const buildPersonBar = ({accountId, officialId, name}: BarredPerson, why:
 export const isSameBar = (one: MatterBar, other: MatterBar): boolean =>
   (['post', 'agencyId', 'accountId', 'officialId'] as const).every((column) => one[column] === other[column])
 
-/** One role of one account, with the unit that it is held at. */
+/** A user account with one of its roles. `scopeId` is the organisational unit for which the role was granted. */
 export type MatterRoleHolder = BarredPerson & {role: string; scopeId: string | null; lastSignInAt: string | null}
 
 export const barAppliesTo = (bar: MatterBar, holder: MatterRoleHolder): boolean =>

@@ -1,5 +1,5 @@
-// Detects which readers of matters a text mentions: by name, as in disciplinary cases, or by title for the positions
-// above the centre.
+// Detects whether a matter's text mentions users who have access to matters. Users are matched by name, as in
+// disciplinary cases. The centre's superiors, such as the governor, are also matched by job title.
 import {mentionsFullName, mentionsPosition} from '#modules/integrity'
 import {searchText} from '#thai'
 import {thai} from '../notification/notification.ts'

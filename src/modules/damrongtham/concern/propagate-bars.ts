@@ -31,8 +31,8 @@ export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent
     const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
     const found = await findMattersWithBars(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
     for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
-      // The bars are copied to the leading matter, because what was written there remains after the other matter is
-      // separated.
+      // Copy the access bars to the main matter, into which the others were merged. Text written on the main matter
+      // stays there if the matters are separated again, so the barred people must stay excluded from it.
       await addMatterBars(tx, await matters.locked(tx, leadId, null), await listMatterBars(tx.db, leadId))
       await returnOutdatedLetters(tx, leadId)
       await restrictMatterAtCommittees(tx, leadId, await listMatterParties(tx.db, leadId))
@@ -46,8 +46,8 @@ export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent
 }
 
 /**
- * Returns a letter that awaits signature to the centre, if the bars have made its signer, addressee or wording
- * outdated.
+ * Sends a letter that awaits signature back to the centre's staff, if a change in who is barred from the matter means
+ * that the letter needs a different signer, addressee or wording.
  */
 async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
   for (const link of await listMatterLinks(tx.db, matterId)) {

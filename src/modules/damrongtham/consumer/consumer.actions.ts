@@ -201,8 +201,8 @@ export const disputeStepWithdrawal = disputes.withdrawal({
 export const disputeCorrection = disputes.correction({
   parent: lockEditableMatter,
   async apply(tx, before, {reason, noticesToldOn, ...changes}: DisputeCorrection, {deps, parent: matter}) {
-    // Entering this date also marks all notices as given, because the complaint sheet of a closed matter cannot be
-    // edited.
+    // Entering `noticesToldOn` also marks all required notices to the consumer as given. Users normally tick the
+    // notices on the complaint sheet, but cannot edit that sheet once the matter is closed.
     const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(consumerNotices)}
     await disputes.change(tx, before, {...changes, ...notified}, 'changed', {reason})
     if (before.decision && before.decision !== changes.decision)

@@ -47,7 +47,7 @@ const hasUndatedNotices = (row: NumberedDispute) => row.noticesToldOn === null &
 
 const lapsed = [{key: '', name: '', facts: {}, hasLapsed: true}]
 
-/** The duties that nobody can make up once the matter is closed. */
+/** The legal duties in a consumer dispute that can no longer be fulfilled once the matter is closed. */
 const lapsedByClosing = (row: NumberedDispute) => ({
   [counterRules.notices]: lapsed,
   [counterRules.mediation]: lapsed,
@@ -68,7 +68,9 @@ export const disputeRuleSubject: RuleSubject = {
     if (rows.length === 0) return []
     const law = await loadCounterDeadlines(deps, db)
     const changedAt = await lastSheetChanges(db, pluckIds(rows.filter(hasUndatedNotices)))
-    // A sheet that was last saved in time proves that its notices were in time. A later save proves nothing.
+    // Infers a date by which the consumer had received the required notices. If the complaint sheet was last saved by
+    // the deadline, the notices ticked on it must have been given on time. A later save does not show when they were
+    // given, so no date is returned.
     function provenNoticeDay({id, recordedAt, receivedOn}: NumberedDispute) {
       const savedOn = bangkokDay(changedAt.get(id) ?? recordedAt)
       return savedOn <= (law.dueOn('notices', {receivedOn}) ?? '') ? savedOn : undefined

@@ -54,7 +54,10 @@ export const mediationEndsOn = ({meetings, law}: Pick<DisputeCase, 'meetings' | 
 export const maxMediationMeetings = ({meetings, law, today}: DisputeCase): number =>
   law.number('mostMeetings', meetings[0]?.heldOn ?? today)
 
-/** The referral is still owed if the matter was closed as referred or as not solved before the letter was written. */
+/**
+ * Whether a closed matter's outcome leaves the centre obliged to refer the dispute to the provincial sub-committee.
+ * Closing the matter as 'referred' or 'not-solved' does not remove the need for the referral letter.
+ */
 export const owesReferralAfterClosing = ({outcome}: Pick<MatterTable, 'outcome'>): boolean =>
   outcome === 'referred' || outcome === 'not-solved'
 

@@ -1,4 +1,5 @@
-// The shipped wording of a dispute's letters, and the facts that all its documents share.
+// The default wording of a consumer dispute's letters, and the details of the parties and the purchase that all its
+// documents print.
 import {translator} from '#core'
 import {linesToBlocks} from '#services/approvals'
 import {markWithheld} from '#services/documents'

@@ -40,7 +40,8 @@ export const clockTime = requiredText(20)
 export const mediationInvitationStep = defineDisputeStep({
   offered(it) {
     const due = meetingsHeld(it).length < maxMediationMeetings(it) && nextStepAtCentre(it)
-    // A meeting that was held in time may be entered after the time for mediation has ended.
+    // The step stays available after the mediation deadline, so that staff can still record a meeting that took place
+    // before the deadline.
     if (due === 'invitation') return canHoldMediation(it) ? 'next' : 'also'
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },

@@ -11,8 +11,8 @@ import {disputePath, listMissingNotices, owesReferralAfterClosing} from './consu
 type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
 
 /**
- * Returns the name of the form that resolves a rule's result. Returns null if the dispute can take no step, for example
- * while an agency has the matter.
+ * Returns the name of the form on which a user can fix a breach of a compliance rule. Returns null if the centre cannot
+ * work on the dispute now, for example while the matter is referred to an agency.
  */
 function findFormName(matter: Progress, {ruleId, isPast}: ResolvingFormContext): string | null {
   if (isPast) return 'correction'

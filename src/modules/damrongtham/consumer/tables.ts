@@ -26,7 +26,10 @@ export type DisputeTable = Recorded & {
   evidenceComplete: number
   /** The required notices that the buyer was given, as a JSON list. */
   notices: Json<string[]>
-  /** The date of the last notice. Null while a notice is missing, or if nobody stated the date. */
+  /**
+   * The date on which the buyer was given the last of the required notices. Null while a notice is outstanding, or if
+   * no date was entered.
+   */
   noticesToldOn: Day | null
   /** 1 if the buyer agreed to be named in documents. */
   mayName: number

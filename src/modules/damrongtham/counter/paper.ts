@@ -81,7 +81,10 @@ const secondLetter = 'หนังสือฉบับที่สอง'
 
 type Head = Omit<CounterDocumentPart, 'blocks' | 'signers'>
 
-/** One letter, or two that go out together. Two letters share a wording, divided by {ขึ้นหนังสือฉบับที่สอง}. */
+/**
+ * One letter, or two letters that are sent together. Two letters are edited as a single text, in which the placeholder
+ * {ขึ้นหนังสือฉบับที่สอง} ('start the second letter') separates them.
+ */
 export type CounterLetters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
 
 /**

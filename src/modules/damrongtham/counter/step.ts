@@ -25,7 +25,10 @@ type Step<Case, F extends Fields = Fields> = {
   offered(it: Case): 'next' | 'also' | false
   fields(it: Case): F
   values?(it: Case): object | null
-  /** Suggests values for the form. Unlike with `values`, a suggested past date still counts as a late entry. */
+  /**
+   * Suggests initial values for the form. If the user submits a past date suggested here, the record is logged as
+   * entered late. A past date prefilled by `values` is not logged in that way.
+   */
   suggest?(it: Case, ctx: Ctx): object
   /** Validates rules that involve several fields. */
   check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
@@ -129,7 +132,10 @@ const dateRangeRefinement = (from: Day | null, to: Day | null) => (day: Day | nu
   if (wrong) context.addIssue({code: 'custom', message: wrong.message.key, params: wrong.message.values})
 }
 
-/** A field for the date of an act, limited to a range. Null leaves that end open. */
+/**
+ * Builds a form field for the date on which an action took place. The date must lie between `from` and `to`; a null
+ * bound means no limit.
+ */
 export const actDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.actDay(), thaiDate().superRefine(dateRangeRefinement(from, to)))
 
@@ -154,7 +160,10 @@ export const counterLetterNumberField = field.text(120, {
 export const longTextField = <const E extends {optional?: true; help?: true}>(extras: E) =>
   field.textarea(4000, {rows: 3, ...extras})
 
-/** A step that was taken. `label` is a message key; `round` tells meetings, or letters, apart. */
+/**
+ * A completed step of a consumer dispute or permit application. `label` is a message key. `round` numbers a step that
+ * can repeat, such as a mediation meeting or a letter.
+ */
 export type TakenStep = {name: string; label: string; round?: number}
 
 const keyOf = ({name, round}: TakenStep) => (round ? `${name}-${round}` : name)

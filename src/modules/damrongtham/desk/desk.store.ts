@@ -4,7 +4,7 @@ import {createObjectCache} from '#lib'
 import {selectVisibleMatters} from '../list/list.store.ts'
 import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
 
-/** The states in which the next step is the centre's own. */
+/** The statuses in which a matter is waiting for action by the centre's own staff. */
 export const statesAwaitingCentre = ['new', 'answered', 'checked', 'ours'] as const
 
 const maxShown = 10

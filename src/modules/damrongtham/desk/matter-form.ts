@@ -31,7 +31,10 @@ export const leadWithMatterTitle = (key: string) => (matter: MatterTable, t: Tra
 
 export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'desk.help.reason'})
 
-/** A field for the actual date of an act, which determines the period in which reports count the matter. */
+/**
+ * Builds a form field for the date on which an action on a matter really took place. That date decides which reporting
+ * period includes the matter.
+ */
 export const actDayField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
 
 /** A checkbox field whose values are IDs. The form's `widgets` supplies the options, and its action validates them. */
@@ -47,7 +50,10 @@ export const idCheckboxesField = (label: string) =>
  */
 export const hasUnparsedField = (input: object): boolean => Object.values(input).includes(undefined)
 
-/** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreCorrection.lead.<name>`. */
+/**
+ * Builds the title, button label and introduction of a form that corrects or withdraws a record. The introduction is
+ * `about`, which describes the record, followed by the message `centreCorrection.lead.<name>`.
+ */
 export const correctionPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
   ...titleAndButton(`centreCorrection.${verb}`, t),
   lead: `${about} · ${t(`centreCorrection.lead.${name}`)}`,

@@ -1,7 +1,7 @@
 import {type Ability, type Action, canSome, type Translate} from '#core'
 import {deskPath, matterSubject} from '../matter/matter.ts'
 
-/** The pages of the centre, each with what its reader must be allowed to do with matters. */
+/** Maps each page of the centre to the permission on matters that a user needs to open the page. */
 const pages: Record<string, Action<'Matter'>> = {
   desk: 'know',
   matters: 'know',

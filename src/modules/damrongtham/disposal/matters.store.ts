@@ -71,8 +71,9 @@ async function loadMatterRows(db: Reader, ids: string[]) {
 }
 
 /**
- * Returns the IDs under which letters to the petitioners of handed-over matters are archived. A handover deletes the
- * notifications, so only the back link in an archived letter's model still identifies its matter.
+ * Returns the archive IDs of the letters sent to petitioners whose matters were handed over to a disciplinary case. A
+ * handover deletes the notification rows that connect letters to a matter. The letters are therefore found by the
+ * 'back' URL stored in each archived letter.
  */
 async function handedOverLetterIds(db: Reader, ids: string[]): Promise<string[]> {
   const handovers = await db.selectFrom('handover').select('matterId').where('matterId', 'in', ids).execute()
@@ -126,8 +127,8 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
 }
 
 /**
- * Destroys what remains of the matters that the centre handed over to these destroyed dockets. A docket's disposal
- * covers those matters (see `takes` in the docket's `Disposable`).
+ * Destroys the remaining data of matters that were handed over to the given disciplinary dockets, which have been
+ * destroyed. Disposing of a docket includes the matters that it came from (see `takes` in the docket's `Disposable`).
  */
 export async function destroyHandedOverMatters(tx: Tx, docketIds: string[]): Promise<void> {
   const handoverQuery = tx.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)

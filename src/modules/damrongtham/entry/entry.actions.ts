@@ -120,7 +120,8 @@ export async function enterMatter(
   // A matter that refers to an earlier matter reveals details of it, so it inherits that matter's access bars.
   if (aboutId) await addMatterBars(tx, matter, await listMatterBars(db, aboutId))
   if (key) await matterEntries.insert(tx, {matterId: matter.id}, key)
-  // The form opens its own transaction, so a past receipt date is not listed as a late entry automatically.
+  // Forms normally log a past date as a late entry automatically. This form bypasses that mechanism by opening its own
+  // transaction, so the receipt date is logged explicitly.
   await noteLateEntry(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
   await linkMatterToOuting(tx, matter, input)
   return {matter, code}

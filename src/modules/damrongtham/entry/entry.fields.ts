@@ -101,8 +101,8 @@ export const newMatterFields = {
   /** The ID of the mobile unit's outing at which the matter is received. */
   mobile: hiddenTextField,
   /**
-   * For a matter queued offline on a phone: the receipt code already given to the petitioner and, in `waited`, the
-   * seconds spent in the queue.
+   * Hidden fields for a matter that was entered on a phone while offline and uploaded later. `code` is the receipt code
+   * that the petitioner was already given. `waited` is the number of seconds between entry and upload.
    */
   code: hiddenTextField,
   waited: field.hidden(optionalWholeNumber(0, 366 * 86_400).catch(null)),

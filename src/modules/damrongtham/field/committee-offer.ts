@@ -50,7 +50,8 @@ export const matterOfferKind: AgendaProposalKind = {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {
       const petitioners = await listJoinedPetitioners(db, keys, {id, joinedToId: null})
-      // The petitioner's consent to be named applies to the agency, not to a committee.
+      // Ignore `mayShare` here. A petitioner's consent to be named covers only the agency that handles the matter, so a
+      // note to a committee must never name the petitioner.
       return findPetitionerMentions(
         note,
         petitioners.map((each) => ({...each, mayShare: 0})),

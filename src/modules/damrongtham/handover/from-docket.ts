@@ -52,7 +52,8 @@ async function transferDocketToCentre(
   const part = await extractDocketForCentre(tx, deps, docketId)
   const readers = await filterMatterReaders(tx, deps, part.barred)
   const isWithheld = readers.length > 0
-  // The access bars use a placeholder name, so that the centre does not learn whom the docket accuses.
+  // The people barred from the new matter are listed under a placeholder instead of their names. Real names would tell
+  // the centre's staff who is accused in the HR docket.
   const bars = readers.map((accountId) =>
     buildPersonBar({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
   )

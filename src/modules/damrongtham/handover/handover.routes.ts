@@ -30,8 +30,8 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Finds the handed-over matter in the URL, for the centre's staff only. A user who can merely read matters might be the
- * accused.
+ * Finds the matter in the URL if it was handed over to HR and the user is on the centre's staff. Other users with read
+ * access to matters get nothing, because one of them might be the official whom the complaint accuses.
  */
 async function findForCentreStaff({state: {caller}, params}: Ctx, {db}: Deps) {
   return canSome(caller.ability, 'edit', matterSubject)

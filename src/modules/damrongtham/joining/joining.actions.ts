@@ -1,5 +1,5 @@
-// Joins several matters about the same problem to one leading matter, which is then processed for all of them. A joined
-// matter never leads other matters, so there are no chains or cycles.
+// Joins several matters about the same problem to one main matter (the 'leading matter'), which staff then process on
+// behalf of the whole group. Nothing can be joined to a matter that is itself joined, so there are no chains or cycles.
 import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Keys, type Problem, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
@@ -35,8 +35,9 @@ export const maxJoinedMatters = 200
 export const isMatterJoinable = ({state}: {state: MatterState}): boolean => state === 'new' || state === 'ours'
 
 /**
- * Whether other matters can be joined to this matter. It must be open and have no notified result, because an earlier
- * result was not meant for later petitioners.
+ * Whether other matters can be joined to this matter. The matter must be open, and its petitioner must not have been
+ * notified of a result yet. Joined matters share one result, and an existing result was not written for petitioners who
+ * join later.
  */
 export const acceptsJoinedMatters = async (db: Reader, matter: MatterTable): Promise<boolean> =>
   isMatterOpen(matter) && (await findResultNotification(db, matter.id)) === undefined
@@ -114,7 +115,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
 }
 
 /**
- * Separates a joined matter from its leading matter.
+ * Separates a matter from the main matter to which it was joined.
  * @throws Refusal forbidden; invalid; conflict
  */
 export async function separateMatter(tx: Tx, id: string, reason: string, partedOn: Day): Promise<void> {
@@ -137,16 +138,17 @@ export async function detachJoinedMatter(
 ): Promise<void> {
   const notes = await listMatterNotes(tx.db, matter.id)
   const wasSorted = notes.some(({kind}) => kind === 'sorted')
-  // Notifications to the petitioner stay on this matter and may describe the leading matter, so the access bars are
-  // copied.
+  // The separated matter keeps the notifications sent to its petitioner, which may describe the main matter. Copy the
+  // group's access bars, so that people excluded from the main matter cannot read those notifications.
   if (notes.some(({kind}) => kind === 'told')) await addMatterBars(tx, matter, await listMatterBars(tx.db, matter.id))
   await voidMatterResults(tx, matter.id)
   await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }
 
 /**
- * When a petitioner withdraws a leading matter, makes the earliest joined matter of another petitioner the new lead.
- * The withdrawing petitioner's other matters stay with the withdrawn matter. The caller must have locked the matter.
+ * Chooses a new main matter for a group of joined matters when the petitioner withdraws the current main matter. The
+ * earliest matter from a different petitioner takes over. Other matters from the withdrawing petitioner stay joined to
+ * the withdrawn matter. The caller must have locked `matter`.
  */
 export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTable, onDay = tx.today): Promise<void> {
   const all = await listJoinedPetitioners(tx.db, keys, matter)
@@ -156,7 +158,8 @@ export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTa
   )
   if (newLeadId === undefined) return
   const newLead = await matters.locked(tx, newLeadId, null)
-  // The new lead inherits the referrals and notifications, so it gets the same access bars.
+  // The group's new main matter inherits the referrals and notifications of the withdrawn matter, so the same people
+  // must be barred from it.
   await addMatterBars(tx, newLead, await listMatterBars(tx.db, matter.id))
   const state = matter.state === 'new' ? 'new' : 'ours'
   const sorting = {topic: newLead.topic ?? matter.topic, urgent: Math.max(newLead.urgent, matter.urgent)}

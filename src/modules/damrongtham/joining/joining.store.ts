@@ -45,7 +45,10 @@ export async function findLastMatterEventId(
   return last?.id ?? null
 }
 
-/** Lists the IDs of leading matters, and of matters whose petitioner is confidential or anonymous. */
+/**
+ * Lists the IDs of matters that have other matters joined to them, and of matters whose petitioner is confidential or
+ * anonymous.
+ */
 export async function listMatterIdsToProtect(db: Reader): Promise<string[]> {
   const leads = db.selectFrom('matter').select('joinedToId').where('state', '=', 'joined')
   const rows = await db

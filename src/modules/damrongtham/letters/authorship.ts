@@ -29,9 +29,10 @@ export async function listMatterScanReaders(
 }
 
 /**
- * Checks that the caller may edit a matter's letters, and returns the restrictions common to all of them. A wording is
- * stored unencrypted, so it must not name a petitioner. Scans and the signer's changes may name the petitioner, so they
- * are shown only after a recorded reveal and, once text has been redacted, only to the head of the centre.
+ * Checks that the caller may edit a matter's letters, and returns the restrictions common to those letters. Edited
+ * wording is stored unencrypted, so it must not name a petitioner. Scans of signed letters and the signer's amendments
+ * may name the petitioner, so a user sees them only after a logged request to reveal the petitioner's identity. If any
+ * of the matter's text was redacted, only the head of the centre sees them.
  * @throws Refusal not-found, forbidden
  */
 export async function requireMatterAuthor(
@@ -52,7 +53,8 @@ export async function requireMatterAuthor(
   }
   return {
     record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
-    // The withheld passages of these letters are only placeholders for encrypted values, so any author may see them.
+    // Anyone who may edit these letters may also see the passages marked as withheld. Those passages contain only
+    // placeholders; the real values are stored encrypted elsewhere.
     may: () => true,
     checkText: (text) => validateAnonymousWording(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),

@@ -51,8 +51,8 @@ export async function recordLinkAct(
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
   const right =
     name === 'not-ours' ? resolveLinkRecipient(await listRecipientAgencies(tx.db, link.unitId, tx.today), input) : null
-  // Only the centre's text is checked for petitioners' names. Rejecting an agency's text would let the agency test
-  // guessed names.
+  // Only text written by the centre is rejected for naming a protected petitioner. If an agency's text were checked
+  // too, the agency could discover the petitioner by typing names until one was rejected.
   const isForAgency = act.by === 'edit' && !act.inner
   const unknown = isForAgency
     ? (await listJoinedPetitioners(tx.db, deps.keys, matter)).filter(isProtectedPetitioner)

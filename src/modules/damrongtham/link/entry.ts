@@ -9,13 +9,16 @@ import {canNamePetitioner, disclosesInformant, isActiveLink, isLinkWithAgency, l
 import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
 export type LinkAct = {
-  /** The required permission. The centre may also record an agency's acts (`answer`) from the agency's letter. */
+  /**
+   * The permission needed to record this type of entry. `answer` is the agency's permission, but the centre may also
+   * record such entries on the agency's behalf when the agency replies by letter.
+   */
   by: 'answer' | 'edit' | 'settle'
   when(link: LinkTable, origin: MatterTable): boolean
   words?: 'required' | 'optional'
   /** The entry is internal to the centre and hidden from the agency. */
   inner?: true
-  /** The centre enters the date of this act in the form. */
+  /** Set if the form asks the centre's staff for the date on which the recorded action took place. */
   isDated?: true
 }
 
@@ -60,9 +63,10 @@ export const isRecordedForAgency = (ability: Ability, {by}: LinkAct, link: LinkT
 export const isLinkAct = (kind: string): kind is LinkActName => kind in linkActs
 
 /**
- * Returns whether the user may correct or withdraw a referral entry. Each side corrects only the entries that it
- * recorded, and an agency only until the centre has reviewed its answer. The centre may withdraw the entries of either
- * side. Reveals of the informant, numbered reminders and agency mergers cannot be changed.
+ * Returns whether the user may correct or withdraw an entry in a referral's log. The centre and the agency each correct
+ * only their own entries, and the agency only until the centre has reviewed its answer. The centre may also withdraw
+ * the agency's entries. An entry cannot be changed if it records a viewing of the informant's identity, a numbered
+ * reminder or an agency merger.
  */
 export function linkEntryPermissions(
   ability: Ability,

@@ -100,8 +100,8 @@ async function buildLetterColumns(tx: Tx, deps: Deps, place: LetterContext, inpu
         ? 'needed'
         : 'blank'
   const {title, what, spot, soFar, enclosures = null} = input
-  // When a matter concerns someone in the province, an outside recipient is a higher authority, so the letter requests
-  // instead of ordering.
+  // If the complaint concerns one of the province's own officials, a recipient outside the province's agencies is taken
+  // to be a higher authority. The letter is then worded as a request instead of an order.
   const goesUp = body.agencyId === null && (await resolveMatterSigner(tx.db, origin.id, tx.today)).isSecret
   const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || input.asked)}
   return {

@@ -166,9 +166,9 @@ export const linkLetterTemplate: DocumentTemplate = {
 }
 
 /**
- * The template of a reminder, which is archived under its entry's ID. Reminders are issued at night, so the wording is
- * edited in advance, with the referral's ID standing for the next reminder. The referral's title is inserted when the
- * reminder is displayed.
+ * The template of the letter that reminds an agency to answer a referral. An issued reminder is archived under the ID
+ * of its entry in the referral's log. A nightly job issues reminders, so staff edit the wording beforehand; passing the
+ * referral's ID selects that upcoming reminder. The referral's title is inserted at display time.
  */
 export const linkReminderTemplate: DocumentTemplate = {
   name: 'link-reminder',
@@ -245,8 +245,8 @@ function formatEnclosureLine(link: LinkTable): string | null {
 }
 
 /**
- * Calculates the draft code, a short hash that identifies one version of a letter. Absent enclosures add nothing to the
- * hash, so a letter without them keeps the code under which it was submitted.
+ * Calculates the draft code, a short hash that identifies one version of a letter. Enclosures are hashed only if there
+ * are any, so that already submitted letters without enclosures keep their codes.
  */
 const calculateDraftCode = (
   {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: LinkTable,
@@ -269,10 +269,10 @@ const routeTo = (office: Office): RouteTemplate => ({
 })
 
 /**
- * The approval type for referral letters. The request freezes only the letter's draft code, because its participants
- * can read it permanently, whereas the matter may later be handed over to HR. The subject, addressee and text are
- * printed for users who can currently read the letter. They are omitted for a confidential letter, because the
- * memorandum has no confidentiality marking.
+ * The approval type for referral letters. The approval request stores only a hash of the letter (the draft code).
+ * Approvers can read the request forever, but must lose access to the content if the matter is handed over to HR. The
+ * letter's subject, addressee and text are shown only to users who can currently read the letter. They are omitted for
+ * a confidential letter, because the covering memorandum is not marked confidential.
  */
 export const linkApprovalKind: ApprovalKind = {
   label: 'link.one',

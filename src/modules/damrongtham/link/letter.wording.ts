@@ -72,7 +72,10 @@ const requestText = `
   ด้วยศูนย์ดำรงธรรมจังหวัดได้รับเรื่องที่ {เลขที่เรื่อง} และได้จัดทำร่างหนังสือส่งต่อให้หน่วยงานที่เกี่ยวข้องพิจารณาดำเนินการแล้ว
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
-/** The text of approval requests that were submitted before the draft code moved to the footer. */
+/**
+ * The legacy wording of the memorandum that requests a signature. It is used for requests submitted before the draft
+ * code (a hash of the letter's version) moved from the body to the footer.
+ */
 const earlierRequestText = `
   ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`

@@ -78,8 +78,9 @@ export const serviceLinks = entity('link', {
       const approvalRequests = {matter: linkDocumentType, unitId: {$in: centre}}
       allow(proposerActions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
-      // A letter goes above the Chief of the Provincial Office only if the matter concerns the Chief. It must then
-      // bypass everyone who cannot read the matter.
+      // A referral letter is submitted to a deputy governor or the governor only when the matter concerns the usual
+      // signer, the Chief of the Provincial Office. Its approval steps must then be hidden from everyone who cannot
+      // read the matter.
       if (centre.length > 0) return
       if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkDocumentType})
       if (above.length === 0 && mandates().length > 0)

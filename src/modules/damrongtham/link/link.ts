@@ -30,7 +30,7 @@ export const isDraftLink = ({state}: Pick<LinkTable, 'state'>): boolean => draft
 export const isActiveLink = ({state}: Pick<LinkTable, 'state'>): boolean => activeLinkStates.includes(state)
 export const isLinkWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
 
-/** Whether the referral was sent outside Mukda and imported with the matters that were open at the start. */
+/** Whether the referral was sent on paper before the office started using Mukda, and was imported with its matter. */
 export const isImportedLink = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
 export const isLinkOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
@@ -92,7 +92,10 @@ export function linkBadge(
 export const parseEnclosedFileIds = ({enclosedFiles}: LinkTable) =>
   Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
-/** Returns the officer's text, keyed by the placeholders that stand for it in the archived letter. */
+/**
+ * Returns the free text that an officer wrote for a referral letter, keyed by placeholder name. The archived letter
+ * contains only the placeholders, which are replaced with these values for display.
+ */
 export const linkPlaceholderValues = ({title, what, spot, enclosures}: LinkTable) => ({
   title,
   what,

@@ -21,7 +21,10 @@ import {lockLink} from './lock.ts'
 /** The length of the column that holds a reminder's number. */
 const maxReminderNumberLength = 60
 
-/** Archives a further edition with the new number and date. Its text and signer stay as they were archived. */
+/**
+ * Archives a new version of a letter or reminder with the new number and date. The text and the signer are copied
+ * unchanged from the last archived version.
+ */
 async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, id: string, numbered: LetterNumbering) {
   const {letter, signedOn} = numbered
   // A model archived by an earlier release lacks some fields that the current view needs.

@@ -13,7 +13,7 @@ import type {LinkToEvaluate} from './rule-subject.store.ts'
  */
 type WaitingPeriod = {key: string; from: Day; endedOn: Day | null; reminders: LinkProgressEntry[]}
 
-/** Returns the date of the act that an entry records. */
+/** Returns the date on which the event recorded by a referral entry, such as a reply or a reminder, took place. */
 function entryActDate(
   {matterClosedOn}: LinkToEvaluate,
   {kind, onDay, firstIssuedOn}: LinkToEvaluate['entries'][number],
@@ -51,7 +51,10 @@ export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadline
   return silences
 }
 
-/** Returns one reminder for each round, in order. A round begins after the deadline of the round before it. */
+/**
+ * Picks, in order, the sent reminder that fulfils each required reminder. A sent reminder fulfils the next requirement
+ * only if it is dated after the previous requirement's deadline.
+ */
 function selectAnsweringReminders(
   reminders: readonly LinkProgressEntry[],
   from: Day,
@@ -69,8 +72,8 @@ function selectAnsweringReminders(
 type ReminderOccurrence = Occurrence & {entry: LinkProgressEntry | undefined}
 
 /**
- * Lists a referral's required reminders: those sent, those overdue and the next one. An entry fulfils only one
- * reminder, within its own waiting period.
+ * Lists the reminders that the centre had to send to an agency about a referral: those sent, those overdue and the next
+ * one due. A sent reminder fulfils at most one requirement, and only within the same period of waiting for the agency.
  */
 export function reminderOccurrences(
   silences: readonly WaitingPeriod[],
@@ -102,8 +105,9 @@ export function reminderOccurrences(
 }
 
 /**
- * Returns a rule occurrence for an answer that was already overdue when the referral ended, so that it remains a
- * breach. Other referrals get no occurrence and are checked against their own facts.
+ * If a referral ended while the agency's answer was already overdue, returns that missed deadline for the compliance
+ * rule to check. Ending the referral thus does not erase the breach. For any other referral the list is empty, and the
+ * rule checks the referral's current dates.
  */
 export function missedAnswerOccurrences(
   link: LinkToEvaluate,

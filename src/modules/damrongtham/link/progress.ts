@@ -15,8 +15,9 @@ export type LinkProgressEntry = Pick<LinkEntryTable, 'id' | 'kind' | 'onDay' | '
 type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
 
 /**
- * Derives the receipt date and due date from the agency's first entry, since any reply proves receipt. Confirming late
- * does not extend the deadline: only the centre can record a later receipt, from a document that proves it.
+ * Derives the date on which an agency received a referral, and the resulting due date, from the agency's first response
+ * of any kind. An agency cannot extend its deadline by confirming receipt late. Only the centre can record a later
+ * receipt date, from a document that proves the date.
  */
 function deriveReceiptChanges(
   name: LinkActName,
@@ -31,8 +32,8 @@ function deriveReceiptChanges(
 }
 
 /**
- * Whether a manual reminder counts as the next required reminder. It does not count if it predates the agency's last
- * update, or falls in a round that already has a reminder.
+ * Whether a reminder that staff sent by hand fulfils the next required reminder. It does not if it predates the
+ * agency's last update, or if a reminder was already sent in the same reminder interval.
  */
 function countsAsNextReminder({lastNewsOn, reminders}: LinkProgress, onDay: Day, clock: LinkDeadlines): boolean {
   if (lastNewsOn === null) return true

@@ -13,7 +13,8 @@ export const linkRemarksPolicy: NonNullable<ApprovalKind['remarks']> = {
   async filter({db, keys}, ability, id) {
     const link = await linkById(db, id)
     const petitioners = link ? await listJoinedPetitioners(db, keys, await loadOriginMatter(db, link)) : []
-    // Consent to be named applies only to the letter that the agency receives.
+    // Mask every petitioner's name in approval comments. A petitioner's consent to be named covers only the letter that
+    // the agency receives.
     const sealed = petitioners.map((each) => ({...each, mayShare: 0}))
     return {
       mayRead: link ? can(ability, 'edit', linkSubject, link) : false,

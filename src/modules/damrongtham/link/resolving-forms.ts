@@ -1,5 +1,5 @@
-// Finds the form in which a user can resolve a compliance result of a referral. Each finder returns null if no form
-// applies.
+// Finds the form on which a user can fix a referral's breach of a compliance rule. Each function returns null if no
+// form applies.
 import type {ResolvingForm, ResolvingFormContext, RuleSubject} from '#core/rules'
 import {findPaperApprovalStep, findSignatureForm, listDecisionSteps, listRecordDecisions} from '#services/approvals'
 import {linkRules, loadLinkDeadlines} from './clock.ts'

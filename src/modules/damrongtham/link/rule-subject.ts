@@ -63,7 +63,8 @@ export const linkRuleSubject: RuleSubject = {
   record: linkSubject,
   keeper: 'centre-head',
   mend: linkResolvingForm,
-  // Assuming `hidden: 0` is safe, because no one can read the rule results of a hidden referral.
+  // The permission check needs the referral's `hidden` flag. It is safe to assume 0 (not hidden), because compliance
+  // results of hidden referrals are never shown to anyone.
   mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
   async facts(deps, which, on = null) {
     const links = await linksToEvaluate(deps.db, which)

@@ -25,7 +25,8 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
   const isConcerned = (office: string) =>
     bars.some(({post}) => post === office) ||
     (holders.some(({role}) => role === office) && !free.some(({role}) => role === office))
-  // A vacant Chief's position may have an acting holder, but a province may have no deputy governor at all.
+  // Skip the deputy governor unless an unbarred user has that role, because a province may have no deputy governor. The
+  // other positions count as available even when vacant, because someone may be acting in them.
   const isAvailable = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
   const office = linkSigningOffices.find((each) => !isConcerned(each) && isAvailable(each)) ?? null
   const heads = holders.filter(({role}) => role === 'unit-head')
@@ -50,8 +51,9 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
 type Letter = {unitId: string; day: Day; matter?: string}
 
 /**
- * Builds the signature of a letter that needs no approval request. If the matter concerns an official, only the
- * position is printed, because the known post holder may be that official.
+ * Builds the signature block of a letter that needs no approval request. If the matter concerns any official, the block
+ * shows the signer's position without a name, because the person on record in that position may be the official
+ * concerned.
  */
 export async function buildMatterSignature(deps: Deps, db: Reader, matterId: string, letter: Letter) {
   const {office, isSecret} = await resolveMatterSigner(db, matterId, letter.day)

@@ -47,7 +47,10 @@ export type LinkTable = Recorded & {
    */
   informant: 'blank' | 'agreed' | 'needed'
   state: LinkState
-  /** 1 if the matter has since ended. If the matter is reopened, this referral no longer affects its state. */
+  /**
+   * Set to 1 when the referral's matter ends. If the matter is later reopened, referrals with this flag are ignored in
+   * deriving the matter's status.
+   */
   past: number
   /** 1 if the matter was handed over to HR, which hides the referral. */
   hidden: number

@@ -52,7 +52,9 @@ export async function hasReadableLink(db: Reader, ability: Ability): Promise<boo
   return (await readable.limit(1).executeTakeFirst()) !== undefined
 }
 
-/** Lists the sent referrals that `countActiveLinksByState` counts as overdue or reminded, earliest due date first. */
+/**
+ * Lists the sent referrals that `countActiveReferralsByState` counts as overdue or reminded, earliest due date first.
+ */
 export const listLinksToChase = (
   db: Reader,
   ability: Ability,

@@ -24,8 +24,8 @@ const listColumns = [
 export type MatterListRow = Pick<MatterTable, (typeof listColumns)[number]>
 
 /**
- * Replaces the permission `know` with `list`, because a matter from which the user is barred is counted but never
- * listed.
+ * Returns the permission to check when listing individual matters. `know` only lets a matter be included in a user's
+ * totals, even if the user is barred from that matter, so it is replaced with the stricter `list`.
  */
 const toRowAction = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
 

@@ -84,7 +84,8 @@ export async function createMatter(
 }
 
 /**
- * Stores the uploads whose metadata could not be removed with the petitioner's sealed files.
+ * Sets aside the uploads whose metadata could not be removed. They are stored encrypted among the petitioner's
+ * confidential files.
  * @returns the remaining uploads, which may be attached to the matter
  */
 export const sealUncleanedUploads = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>

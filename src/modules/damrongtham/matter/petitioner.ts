@@ -6,8 +6,8 @@ import type {MatterTable, PetitionerTable} from './tables.ts'
 export type PetitionerIdentity = Record<'name' | 'address' | 'phone' | 'email', string | null>
 
 /**
- * The subject under which a petitioner's sealed files are stored, with the matter's ID. Only the page that reveals the
- * petitioner lists these files.
+ * The record type under which a petitioner's encrypted files are stored; the record ID is the matter's ID. These files
+ * are listed only on the page that reveals the petitioner's identity.
  */
 export const petitionerSubject = 'Petitioner'
 
@@ -68,8 +68,8 @@ export function decryptPetitionerIdentity(
 }
 
 /**
- * The number of minutes for which addressed letters, sealed files and scans can be opened after the petitioner is
- * revealed.
+ * After a user asks to see a petitioner's identity, the number of minutes for which that user can also open documents
+ * that may identify the petitioner: addressed letters, encrypted files and scans.
  */
 export const revealMinutes = 15
 

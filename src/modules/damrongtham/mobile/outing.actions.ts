@@ -57,7 +57,10 @@ export async function postponeOuting(tx: Tx, id: string, {version, ...values}: O
   await outings.change(tx, outing, {...values, state: 'planned', postponedFrom}, 'postponed')
 }
 
-/** Cancels an outing and clears its results, which may have been entered for the wrong outing. */
+/**
+ * Cancels an outing of the mobile unit and clears any recorded results. An outing that never took place can have
+ * results if staff entered them on the wrong outing.
+ */
 export async function cancelOuting(tx: Tx, id: string, {why, version}: OutingCancellationInput): Promise<void> {
   const outing = await outings.lockForUpdate(tx, id, 'edit', version)
   if (outing.state === 'cancelled') throw conflict('outing.problem.cancelled')

@@ -27,8 +27,9 @@ export const outings = entity('outing', {
 })
 
 /**
- * Links matters to the outings at which they were received. Events appear only in the matter's history and omit the
- * outing, so that the village cannot be traced after a handover to HR.
+ * Records at which outing of the mobile unit each matter was received. The audit events belong to the matter and do not
+ * identify the outing. Otherwise they would still reveal the complainant's village after the matter is handed over to
+ * HR.
  */
 export const outingMatters = withEvents('outingMatter', {
   subject: matterSubject,

@@ -77,7 +77,8 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
     ...validateMatterEnding(input, (await findResultNotification(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
-  // The public page shows the closing text from now on, so a petitioner who uses that page counts as notified.
+  // Petitioners can follow their matter on a public tracking page, which shows the closing text at once. If the
+  // petitioner chose that page as the reply channel, closing the matter also counts as notifying them.
   await endMatter(
     tx,
     deps,
@@ -103,7 +104,8 @@ export async function endMatter(
   const closedOn = ending.closedOn ?? tx.today
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const redacted = await redactOtherPetitioners(tx, deps, matter, text)
-  // Closing detaches a joined matter from its lead. It still concerns the same people, so the access bars are copied.
+  // A joined matter shares the access bars of its group, but closing takes it out of the group. Copy those bars onto
+  // the matter, so that the same people stay excluded.
   if (matter.state === 'joined') await addMatterBars(tx, matter, await listMatterBars(tx.db, matter.id))
   if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
     await reassignLeadingMatter(tx, deps.keys, matter, closedOn)

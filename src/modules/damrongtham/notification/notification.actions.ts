@@ -83,7 +83,8 @@ export async function notifyPetitioner(
   const hasResult = (await findResultNotification(tx.db, id)) !== undefined
   if (!listAllowedNotifications(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
-  // While an agency's answer awaits review, a standard text is used, because free text could disclose that answer.
+  // Until the centre has reviewed the agency's answer, the petitioner gets a fixed progress message. An officer's free
+  // text could disclose the unreviewed answer.
   const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
@@ -148,8 +149,8 @@ export async function savePetitionerNotification(
 type NotificationCopy = Pick<PetitionerNotificationTable, 'what' | 'onDay' | 'stands'> & {words: string}
 
 /**
- * Copies a notification from the leading matter to a joined matter's public page. The copy remains if the matters are
- * later separated.
+ * Copies a notification from a group's main matter to a matter joined to it, whose petitioner reads the copy on the
+ * public tracking page. The copy remains if the matters are later separated.
  */
 export async function copyNotificationToMatter(
   tx: Tx,
@@ -228,7 +229,8 @@ async function changeNotification(
   const days = (await listPetitionerNotifications(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) =>
     withdrawnOn ? [] : onDay,
   )
-  // Keep an earlier date, because a notification by the HR group has no row in this table.
+  // If the matter's first-notification date is earlier than this notification, keep that date as a candidate. It may
+  // come from a notification that HR sent, which is not stored with the centre's notifications.
   if (matter.toldOn && matter.toldOn < row.onDay) days.push(matter.toldOn)
   await matters.change(tx, matter, {toldOn: days.sort()[0] ?? null}, 'changed', more)
 }

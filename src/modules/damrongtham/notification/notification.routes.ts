@@ -106,8 +106,9 @@ async function requirePetitionerLetter(ctx: Ctx, deps: Deps, action: Action<'Mat
 }
 
 /**
- * Shows the addressed copy of a letter instead of the form that asks for a reason.
- * @returns false unless the user has recently revealed the petitioner
+ * Shows the copy of a letter that includes the petitioner's name and address, if the user recently gave a reason to see
+ * the petitioner's identity.
+ * @returns false if nothing was shown, in which case the user must first be asked for a reason
  */
 async function showAddressedCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
   const {db, keys, clock} = deps

@@ -72,7 +72,9 @@ export const findLetterNotification = (db: Reader, id: string) =>
     .where('telling.way', '=', 'letter')
     .executeTakeFirst()
 
-/** Returns the accounts that have revealed a matter's petitioner since an instant. */
+/**
+ * Returns the IDs of the accounts that have viewed the identity of a matter's petitioner since the timestamp `since`.
+ */
 export async function listPetitionerRevealers(db: Reader, matterId: string, since: string): Promise<string[]> {
   const events = await db
     .selectFrom('event')
@@ -117,8 +119,8 @@ export const listMattersAwaitingCentre = (db: Reader, ability: Ability, limit: n
     .execute()
 
 /**
- * Lists the joined matters whose petitioner has never been notified. A matter is skipped if its lead still owes a first
- * notification, which would be copied to it.
+ * Lists the joined matters whose petitioner has never been notified. A joined matter is skipped while the first
+ * notification on its group's main matter is still due, because that notification will be copied to the whole group.
  */
 export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit: number) =>
   editableMatters(db, ability)

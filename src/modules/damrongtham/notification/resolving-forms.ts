@@ -1,5 +1,4 @@
-// Finds the form in which a user can resolve a matter's compliance result under the rules on answering and routing
-// complaints.
+// Finds the form on which a user can fix a matter's breach of the compliance rules on answering and routing complaints.
 import {can, rowById} from '#core'
 import type {ResolvingFormContext, RuleSubject} from '#core/rules'
 import {canHandOverMatter, handoverPath} from '../handover/handover.ts'

@@ -14,8 +14,9 @@ import {matterResolvingForm} from './resolving-forms.ts'
 type MatterToEvaluate = Awaited<ReturnType<typeof mattersToEvaluate>>[number]
 
 /**
- * Finds the matters whose topic belongs to HR, and which the centre kept without a written reason. A matter that the
- * centre worked on to its end still counts, if the topic belonged to HR on the closing date too.
+ * Finds misrouted matters: their topic is one that HR should handle, but the centre neither handed them over nor
+ * recorded a reason. A matter that the centre closed as solved or not solved is included too, if its topic was also
+ * assigned to HR on the closing date.
  */
 async function findMisrouted(
   db: Reader,
@@ -24,7 +25,8 @@ async function findMisrouted(
 ): Promise<Set<MatterToEvaluate>> {
   const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
   const topics = await topicsOn(today)
-  // A destroyed matter has lost its notes, so a missing reason proves nothing.
+  // Skip matters whose content was destroyed. The reason for not handing a matter to HR is stored in a note, and
+  // destruction deletes all notes.
   const suspects = matters.filter(
     ({topic, hasReason, destroyedOn}) => topics.includes(topic ?? '') && !hasReason && !destroyedOn,
   )

@@ -84,8 +84,9 @@ const duplicateKey = ({receivedOn, title, nameIndex}: {receivedOn: string; title
   `${receivedOn} ${nameIndex} ${searchText(title)}`
 
 /**
- * Lists the fields in which a row differs from the stored matter. Petitioner details, and matters that the uploader may
- * not read, are never compared, because the result would confirm a guess.
+ * Lists the fields in which an imported row differs from the stored matter. Petitioner details, and matters that the
+ * uploader may not read, are never compared. Otherwise a user could upload a guessed value and learn whether it is
+ * correct.
  */
 async function listChangedFields({db, ability}: Tx, row: OpenMatterRow, id: string): Promise<string[]> {
   const matter = await matters.one(db, ability, id)

@@ -56,7 +56,8 @@ export async function externalMattersIntake(
       await readAllRowsOrReject(table, form.columns, async (_, row) => {
         const {given, problems, verdict} = rows[table.rows.indexOf(row)]!
         if (verdict.is !== 'known') return {problems}
-        // A matter that the uploader may not read is not compared, because the result would confirm a guess.
+        // Compare the row only with a matter that the uploader may read. Otherwise a user could upload guessed values
+        // and learn from the reported differences which are correct.
         const matter = verdict.matterId && (await matters.one(tx.db, tx.ability, verdict.matterId))
         return {problems, known: differingFields(given, matter || {})}
       })

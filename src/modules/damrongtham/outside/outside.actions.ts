@@ -40,8 +40,9 @@ export async function upsertExternalNumber(
 }
 
 /**
- * An update to one matter's external record. `seen` is the matter version that the user entered in the external system,
- * or null. `was` is the version of the external number's row that the form showed.
+ * Records that staff copied a matter by hand into an external complaint system, or changes the matter's number there.
+ * `seen` is the version of the matter that was copied, or null. `was` is the version of the stored external number when
+ * the form was opened, and detects concurrent edits.
  */
 export type ExternalNumberUpdate = {
   id: string

@@ -1,5 +1,5 @@
-// Tracks which matters have been entered in external systems, such as 1567. Nothing is sent automatically: officers
-// enter the matters there by hand.
+// Tracks which matters have been entered in external complaint systems, such as that of the 1567 hotline. Nothing is
+// sent automatically: officers enter the matters there by hand.
 import {type Ability, can, listPermissionBranches, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'

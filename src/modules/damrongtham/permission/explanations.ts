@@ -14,13 +14,16 @@ export type PermitTimeline = {
   recordsBeginOn: Day | null
 }
 
-/** Whether the due date set by the citizens' manual passed without a decision. */
+/**
+ * Whether a permit application was still undecided when its deadline passed. The deadline comes from the citizens'
+ * manual, the published guide to that type of permit.
+ */
 export const wasPermitDelayed = ({dueOn, decidedOn}: PermitRequestTable, today: Day): boolean =>
   dueOn !== null && dueOn < today && dueOn < (decidedOn ?? today)
 
 /**
- * Reads the date on which the centre's records begin. Returns null if no application is delayed, because only delayed
- * applications need that date.
+ * Reads the date from which the centre has recorded permit applications in Mukda. The date is needed only for delayed
+ * applications, so null is returned if none of `requests` is delayed.
  */
 export async function readPermitRecordsStart(
   {clock, modules}: Deps,
@@ -60,7 +63,7 @@ export function listDelayExplanationRounds(timeline: PermitTimeline): DutyRound[
   }))
 }
 
-/** Returns the deadline of the oldest explanation that is still owed. */
+/** Returns the deadline of the oldest outstanding letter that must explain a permit's delay to the applicant. */
 export function nextExplanationDueDate(timeline: PermitTimeline): Day | null {
   const {recordsBeginOn} = timeline
   const deadlines = listDelayExplanationRounds(timeline)

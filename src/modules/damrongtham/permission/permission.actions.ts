@@ -98,7 +98,8 @@ export function listRecordedPermitSteps({request, delays: letters, today}: Permi
   } as const
   if (decision === 'mistaken') return [{name: 'mistake', label: 'permission.decision.mistaken', changes: undecided}]
   const ending = decision && stepByDecision[decision]
-  // `toldOn` is set because the retention period of an ended application starts on that date.
+  // An application withdrawn as a mistake gets a notification date (`toldOn`) although no one is notified. The date is
+  // needed because an application's retention period is counted from it.
   const mistaken = {state: 'ended', decision: 'mistaken', decidedOn: today, toldOn: today} as const
   const unsupplied = {state: 'incomplete', lacking: gaps, completeOn: null, dueOn: null} as const
   return [

@@ -60,8 +60,8 @@ function buildReceiptNote(request: PermitRequestTable, manual: ManualTable): [Co
           ผู้ยื่นคำขอ: applicant,
           เรื่อง: manual.title,
           หน่วยงานผู้พิจารณา: manual.agency,
-          // An application that is entered late can predate the manual's edition, in which case the note does not cite
-          // that edition.
+          // The receipt normally cites the edition of the citizens' manual. Omit the citation if that edition was
+          // published after the application was received, which can happen when staff enter an old application.
           คู่มือสำหรับประชาชน:
             manual.publishedOn > receivedOn ? null : `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${longDay(manual.publishedOn)}`,
           ระยะเวลา: `${manual.days} วัน นับแต่เอกสารครบถ้วน`,

@@ -31,8 +31,8 @@ const subject: Subject = {
 }
 
 /**
- * Returns the longest gap in days before any explanation letter, counted from the previous letter or, for the first
- * letter, from the manual's due date.
+ * Returns the longest time, in days, that an applicant waited for a letter explaining a permit's delay. The first wait
+ * starts at the decision deadline, and each later wait starts at the previous letter.
  */
 const longestExplanationGap = (dueOn: Day | null, letters: readonly Day[]): number =>
   Math.max(0, ...letters.map((day, at) => daysBetween(letters[at - 1] ?? dueOn ?? day, day)))

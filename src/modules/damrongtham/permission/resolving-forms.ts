@@ -1,4 +1,4 @@
-// Finds the form in which a user can resolve a compliance result of a permit application.
+// Finds the form on which a user can fix a permit application's breach of a compliance rule.
 import type {RuleSubject} from '#core/rules'
 import {roundFormPath} from '#modules/compliance'
 import {counterRules, loadCounterDeadlines} from '../counter/law.ts'

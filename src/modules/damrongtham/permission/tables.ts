@@ -58,7 +58,10 @@ export type PermitRequestTable = Recorded & {
 export type PermitDelayTable = Recorded & {
   requestId: string
   explainedOn: Day
-  /** The start date of the reporting interval that this letter covers, or null if the user chose no interval. */
+  /**
+   * A delay must be explained to the applicant at regular intervals. This is the start date of the interval that this
+   * letter covers, or null if the user chose none.
+   */
   roundCountsFrom: Day | null
   why: string
   expectedOn: Day | null

@@ -27,9 +27,9 @@ export const findPetitionerMentions = (text: string, petitioners: readonly Petit
   })
 
 /**
- * Returns a validation problem for each text that identifies a petitioner, quoting the matches. `isNamesake` confirms
- * that partial matches refer to someone else. Omit it if the form has no such checkbox; a first name alone is then
- * accepted, since it may be an ordinary word.
+ * Returns a validation error for each text that identifies a petitioner, quoting the matches. `isNamesake` is the
+ * checkbox with which the user confirms that a partly matching name is someone else's. Omit the argument if the form
+ * has no such checkbox; a first name alone is then accepted, since it may be an ordinary word.
  */
 export function validateNoPetitionerNamed(
   texts: Record<string, string | null | undefined>,
@@ -48,8 +48,8 @@ export function validateNoPetitionerNamed(
 }
 
 /**
- * Validates that a letter's wording identifies no petitioner. A title with a first name is rejected too, even if the
- * agency may know that petitioner's name.
+ * Validates that a letter's wording identifies no petitioner. An honorific followed by a petitioner's first name (such
+ * as 'Mr Somchai') is rejected too, even if the petitioner agreed to be named to the agency.
  */
 export const validateAnonymousWording = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
   mentionProblems('text', [

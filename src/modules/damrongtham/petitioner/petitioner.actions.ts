@@ -69,8 +69,8 @@ export async function replaceMatterReceiptCode(
 }
 
 /**
- * Merges corrected details into the stored identity. Blank fields keep their value unless marked for erasure, so a
- * correction needs no reveal.
+ * Merges corrected details into a petitioner's stored identity. A blank field keeps its stored value unless it is
+ * marked for erasure. Staff can thus correct one detail without being shown the others.
  */
 const mergeIdentity = (previous: PetitionerIdentity | null, input: Partial<PetitionerContactInput>) =>
   Object.fromEntries(
@@ -114,7 +114,8 @@ export async function correctPetitioner(
   if (identity || previous)
     await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
-  // The enclosures were selected when the petitioner required less privacy, so they are removed.
+  // If the petitioner has withdrawn consent to be named or has become confidential, remove all files enclosed with the
+  // matter's referrals. Those files were chosen earlier and may identify the petitioner to an agency.
   if (columns.mayShare < matter.mayShare || (isProtectedPetitioner(columns) && !isProtectedPetitioner(matter)))
     await removeLinkEnclosures(tx, matter, 'all')
   if (!isProtectedPetitioner(columns)) return

@@ -1,5 +1,5 @@
-// A one-time upgrade job. It gives the petitioners of joined matters their own notifications, and seals the files of
-// confidential and anonymous petitioners.
+// A one-time upgrade job. It copies notifications from each main matter to the matters joined to it, and restricts
+// access to the files of confidential and anonymous petitioners.
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
@@ -58,8 +58,9 @@ export const protectPetitioners: JobRunner = async (deps, {caller, signal, paylo
     await transact(deps, caller, async (tx) => {
       const matter = await matters.locked(tx, id, null)
       const leads = (await listJoinedMatters(tx.db, id)).length > 0
-      // Earlier releases stored joined petitioners' additions on the leading matter without an author, so one protected
-      // petitioner is enough to seal them all.
+      // Earlier releases stored the follow-up messages of all petitioners in a joined group on the main matter, without
+      // recording the sender. If any petitioner in the group is confidential or anonymous, the files of all those
+      // messages must therefore be restricted.
       if ((leads ? await listJoinedPetitioners(tx.db, deps.keys, matter) : [matter]).some(isProtectedPetitioner)) {
         await sealPetitionerFiles(tx, deps.keys, matter)
         await redactPetitionersInLinks(tx, deps.keys, matter)

@@ -73,7 +73,8 @@ export async function redactMatter(tx: Tx, id: string, input: RedactionInput): P
   if (problems.length > 0) throw invalid(problems)
   const hide = createPhraseRedactor(splitNonEmptyLines(input.phrases))
   const reason = hide(input.reason)
-  // Referrals are redacted first, while a change to a letter that awaits signature can still be detected.
+  // Redact the referrals first. That step recalls an unsigned letter if its text changes, and would see no change if
+  // the general redaction below had already run.
   await redactLinks(tx, id, hide)
   for (const {matter, own} of all) await redactMatterRows(tx, matter, own, hide, reason)
   for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)

@@ -24,7 +24,8 @@ const byCountDescending = (one: NamedTotals, other: NamedTotals) =>
   other.all - one.all || inThaiOrder(one.name, other.name)
 
 /**
- * Counts the matters of a period by agency and topic. A matter referred to a group counts towards that group's office.
+ * Counts the matters of a period by agency and topic. A matter referred to a subdivision of an office is counted under
+ * that office.
  */
 export async function loadAgencyMatterStatistics(
   db: Reader,

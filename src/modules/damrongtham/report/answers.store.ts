@@ -18,8 +18,8 @@ const stateAfterEntry: Partial<Record<LinkEntryTable['kind'], LinkState>> = {
 }
 
 /**
- * Reads a matter's reopenings and handovers, after which earlier answers no longer count. Their IDs sort in order of
- * entry.
+ * Reads the occasions on which a matter was reopened or handed over to HR. After either event, an earlier answer no
+ * longer makes the matter count as answered in reports. The IDs sort in the order in which the events were recorded.
  */
 const readRestarts = (db: Reader, matterId: string) =>
   db

@@ -1,5 +1,5 @@
-// A live page with the centre's processing times. It counts only closed matters, because an open matter that vanished
-// from the count would reveal a handover to HR.
+// A page of the centre's processing times, calculated from current data. Only closed matters are counted. If open
+// matters were counted too, a drop in the total would reveal that a complaint had been handed over to HR.
 
 import {suppressSmallCounts} from '#lib'
 import type {LivePage} from '#services/live-pages'

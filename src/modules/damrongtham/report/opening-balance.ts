@@ -1,4 +1,5 @@
-// Compares a period's opening balance with the last closing balance that the centre sent, and proposes an explanation.
+// Compares the number of matters pending at the start of a period (the opening balance) with the number that the
+// previous report gave as pending at its end. Proposes an explanation if the two differ.
 import {type Reader, type Translate, translator} from '#core'
 import {addDays} from '#thai'
 import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
@@ -14,8 +15,9 @@ import {
 } from './sent-report.ts'
 
 /**
- * Finds the most recently sent report for the last period before `period`. September and its fiscal year end on the
- * same date, so a month is then compared with the month, and a year with the year.
+ * Finds the most recently sent report for the last period before `period`. The September report and the yearly report
+ * both end on 30 September. If both exist, the September report is chosen when `period` is a month, and the yearly
+ * report when it is a year.
  */
 async function findPreviousSentReport(db: Reader, provinceId: string, period: CentreReportPeriod) {
   const {numbered, onPaper} = await readPreviousCentreReports(db, provinceId, period)

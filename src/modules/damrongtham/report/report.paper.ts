@@ -50,7 +50,8 @@ function buildSummaryParagraphs({period, counts, openingDifference, unrecorded}:
   const ranked = rows
     .filter(({topic, received}) => topic !== null && received > 0)
     .toSorted((one, other) => other.received - one.received)
-  // At most three topics are named, and none that ties with a topic which is left out.
+  // The summary names up to three topics with the most matters. A topic that ties with the fourth-largest is omitted,
+  // so that no topic is picked arbitrarily.
   const topTopics = ranked
     .filter(({received}) => received > (ranked[3]?.received ?? 0))
     .map(({topic, received}) => `${topic} ${formatMatterCount(received)}`)

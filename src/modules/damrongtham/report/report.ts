@@ -46,7 +46,8 @@ export const progressByMatterState = {
   checked: 'reported',
   closed: 'closed',
   joined: 'joined',
-  // This state needs no status of its own, because the periods in which HR had a matter are read from its handovers.
+  // This value is only a filler. Reports determine when HR had a matter from the dates in its handover records, and not
+  // from this mapping.
   'handed-over': 'working',
 } as const
 
@@ -55,8 +56,9 @@ export type MatterProgress = (typeof progressByMatterState)[keyof typeof progres
 export const isPendingProgress = (progress: string): boolean => progress === 'working' || progress === 'reported'
 
 /**
- * The report's progress columns, which satisfy: carried + received + returned = all = working + reported + closed +
- * left.
+ * The report's columns of matter counts. `all` is the period's workload: `carried` over, newly `received`, and
+ * `returned` to the centre (reopened, for example). The same total is split by status at the period's end: `working`,
+ * `reported`, `closed`, and `left` (joined or handed over).
  */
 export const progressColumns = [
   'carried',
@@ -110,7 +112,10 @@ const countByStatus = (
   status: MatterCountGroup['progress'],
 ) => sumCounts(groups.map((group) => (group[side] === status ? group.count : 0)))
 
-/** Breaks down the columns `returned` and `left` by cause, as totals across all topics. */
+/**
+ * Counts, across all topics, why matters re-entered the centre's workload (reopened, separated or taken back from HR)
+ * or left it (joined or handed over to HR).
+ */
 export const countMatterMovements = (groups: readonly MatterCountGroup[]) => ({
   reopened: countByStatus(groups, 'before', 'closed'),
   separated: countByStatus(groups, 'before', 'joined'),

@@ -1,5 +1,6 @@
-// Stores the centre's sent reports and finds those still owed. An owed report has no row, so a province's monthly
-// reporting is treated as one record with the province's ID.
+// Stores the centre's sent reports and finds those still due. An unsent report has no database row for a compliance
+// rule to check. The rule therefore checks one virtual record per province, which has the province's ID and stands for
+// all its monthly reports.
 import {type Ability, canSome, entity, type Reader, type RecordKind, rowById, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import {addMonths, type Day} from '#thai'
@@ -107,8 +108,8 @@ export const listSentMonthlyReports = (db: Reader, unitId: string) =>
 
 /**
  * Returns the start date of the first month whose report had not been sent by `day`, or null if no report had been
- * sent. Reports without `firstSentOn` do not start the sequence, because they predate the recording of reports sent on
- * paper.
+ * sent. The search starts at the earliest report that has `firstSentOn`. Older reports date from before Mukda could
+ * record reports sent on paper, so a gap after them may not be real.
  */
 export async function findFirstUnreportedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
   const rows = await listSentMonthlyReports(db, unitId)

@@ -20,7 +20,8 @@ export const centreReportingRuleSubject = defineCalendarDuty({
   action: 'correct',
   keeper: 'centre-head',
   hears: [sentReportSubject],
-  // A report without `firstSentOn` is not checked, and does not start the sequence of required months.
+  // Monthly reports are required from the first report that has a `firstSentOn` date. Legacy reports lack that date, so
+  // they are not checked for lateness and do not set the starting month.
   rows: async (db, id) =>
     (await listSentMonthlyReports(db, id)).map((row) => ({...row, id, day: row.firstSentOn && `${row.period}-01`})),
   facts: ({endsOn, row, rows}) =>
@@ -34,8 +35,8 @@ export const centreReportingRuleSubject = defineCalendarDuty({
     const period = parseReportPeriod({month: startsOn.slice(0, 7)}, today)
     if (today <= endsOn) return {waitsFor: 'period'}
     const isUnrecorded = (await findUnrecordedCentrePeriod(db, period, today))?.isWhole
-    // The earliest sending date counts, so recording a report sent on paper can also resolve a result that shows it as
-    // late.
+    // The rule uses the earliest date on which a month's report was sent. A user can therefore clear a 'sent late'
+    // breach by recording that the report had already been sent on paper.
     return centreReportPath(period, isPast || isUnrecorded ? '/from-paper' : '/sending')
   },
   task: 'calendarDuty.task.centreReport',

@@ -56,8 +56,8 @@ const selectMatters = (db: Reader, ids: readonly string[]) =>
     .where(isNotMistakenMatter)
 
 /**
- * Updates the timelines of matters that have just changed, effective from `day`, the actual date of the act. Returns
- * whether any timeline changed.
+ * Updates the status timelines of matters that have just changed. `day` is the date on which the change really
+ * happened, which may be before it was entered. Returns whether any timeline changed.
  */
 export async function updateMatterTimelines({db}: Tx, ids: string[], day: Day): Promise<boolean> {
   const spansByMatter = Map.groupBy(await readInBatches(ids, (some) => selectSpans(db, some)), ({matterId}) => matterId)
@@ -107,8 +107,8 @@ export async function syncTimelinesWithEvents(tx: Tx, events: readonly RecordedE
 }
 
 /**
- * Validates the date of an act on a matter. It must be between today and the last date on which the matter entered or
- * left the centre's workload.
+ * Validates the date that a user entered for an action on a matter, such as reopening it. The date must not be in the
+ * future, or before the matter last entered or left the centre's workload.
  */
 export async function validateMatterActDate(
   {db, today}: {db: Reader; today: Day},

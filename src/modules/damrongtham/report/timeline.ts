@@ -1,4 +1,5 @@
-// A matter's timeline: its status, topic and type over time, based on the actual dates of the acts.
+// A matter's timeline records its status, topic and type over time. Each change is dated by when it really happened,
+// and not by when it was entered.
 import {hasChangedFields} from '#core'
 import type {Day} from '#thai'
 import type {MatterNature} from '../matter/matter.ts'
@@ -41,8 +42,8 @@ export function findLastSpanChange(spans: MatterTimelineSpan[], read: (span: Mat
 }
 
 /**
- * Removes an earlier closing from the timeline if the new closing is dated before the reopening, since it then corrects
- * that closing.
+ * Handles a matter that was closed, reopened and closed again. If the second closing is dated before the reopening, it
+ * is treated as a correction of the first closing, which is removed from the timeline.
  */
 function dropCorrectedClosing(spans: MatterTimelineSpan[], closedOn: Day): MatterTimelineSpan[] {
   const formerDay = findSpan(spans, closedOn)?.closedOn
@@ -52,7 +53,10 @@ function dropCorrectedClosing(spans: MatterTimelineSpan[], closedOn: Day): Matte
 
 type MatterColumns = Pick<MatterTable, 'topic' | 'nature' | 'state' | 'closedOn'>
 
-/** Applies a matter's present columns to its timeline from `day` on. A closing counts from its own date. */
+/**
+ * Writes a matter's current status, topic and type into its timeline from `day` onwards. If the matter is closed, the
+ * closed status starts on `closedOn` instead.
+ */
 export function applyMatterToTimeline(
   spans: MatterTimelineSpan[],
   matter: MatterColumns,
@@ -69,7 +73,8 @@ export function applyMatterToTimeline(
   if (closedOn && closedOn !== last.closedOn)
     return changeSpansFrom(dropCorrectedClosing(sorted, closedOn), closedOn, {...kind, ...status})
   const isUnchanged = last.progress === status.progress
-  // A change between two pending states must not reach back into a time when the matter was closed or joined.
+  // A backdated change between the two pending statuses, 'working' and 'reported', starts no earlier than the
+  // timeline's last span. Otherwise it could overwrite a period in which the matter was closed or joined.
   const fromDay =
     isPendingProgress(last.progress) && isPendingProgress(status.progress) && day < last.fromDay ? last.fromDay : day
   return isUnchanged ? sorted : changeSpansFrom(sorted, fromDay, status)
@@ -78,7 +83,10 @@ export function applyMatterToTimeline(
 /** Says whether a matter counted as answered on a given date. `days` lists the only dates on which that can change. */
 export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
 
-/** Divides the time in which a matter was pending into 'in progress' and 'reported'. */
+/**
+ * Sets the status for each period in which a matter was pending: 'reported' while the matter had an answer, and
+ * 'working' otherwise.
+ */
 export const applyAnswersToTimeline = (
   spans: MatterTimelineSpan[],
   {days, isAnsweredOn}: AnswerHistory,

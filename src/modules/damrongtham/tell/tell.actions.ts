@@ -45,7 +45,8 @@ export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInpu
 }
 
 /**
- * Returns a matter followed by the matters to which it was successively joined. The last element is the leading matter.
+ * Follows `joinedToId` from a matter and returns every matter on the way, starting with `own`. The last element is the
+ * main matter, which staff process for the whole group.
  */
 export async function loadMatterJoinChain(db: Reader, own: MatterTable): Promise<MatterTable[]> {
   const chain = [own]

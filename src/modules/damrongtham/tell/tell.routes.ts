@@ -54,8 +54,8 @@ async function formDetails(deps: Deps) {
 }
 
 /**
- * Loads the progress that a petitioner sees. The state and agency come from the leading matter, and the notifications
- * and feedback from the petitioner's own matter.
+ * Loads the progress that a petitioner sees. If the petitioner's matter was joined to another, the status and agency
+ * come from that main matter. Notifications and feedback always come from the petitioner's own matter.
  */
 async function loadPetitionerProgress(deps: Deps, own: MatterTable, lead: MatterTable) {
   const {db} = deps

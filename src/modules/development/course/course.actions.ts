@@ -79,7 +79,8 @@ export async function correctCourse(tx: Tx, id: string, typed: CourseInput, vers
   const course = await lockCourse(tx, id, 'edit', version)
   await assertDevelopmentYearOpen(tx.db, course)
   const named = await listCourseParticipants(tx.db, id)
-  // Nominations do not change the course's version, so the places are counted again under the lock.
+  // Count the occupied seats again now that the course is locked. Someone may have been nominated since the form was
+  // validated, and the version check would not detect that.
   const problems = validateCourse(typed, named.filter(occupiesCoursePlace).length)
   if (problems.length > 0) throw invalid(problems)
   const input = await buildCourseColumns(tx, course.unitId, typed)

@@ -113,8 +113,8 @@ export function courseRoutes(router: Routes, deps: Deps): void {
             optionalText(maxNameListLength),
           ),
         }
-      // Existing participants are valid choices too, because a ticked candidate may have been nominated in the
-      // meantime.
+      // Also accept the IDs of current participants. Another user may have nominated a ticked candidate while this form
+      // was open, which should not cause a validation error.
       const named = (await listCourseParticipants(deps.db, course.id)).map(({officialId}) => officialId)
       const known = choices([...pluckIds(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}

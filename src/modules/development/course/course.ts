@@ -79,8 +79,8 @@ export const courses = entity('course', {
 })
 
 /**
- * The course participant entity. It has its own history, because everyone can read a course but not individual results.
- * Users cannot record their own result.
+ * The course participant entity. Its change history is separate from the course's history, which everyone can read and
+ * which must not reveal individual results. Users cannot record their own result.
  */
 export const courseParticipants = entity('courseParticipant', {
   subject: participantSubject,

@@ -53,15 +53,18 @@ const defaultStepFields: Partial<Record<DecorationView, StepFieldName[]>> = {
   announced: ['reason'],
 }
 
-/** The alternative steps that each view of the list offers besides its default step, with their fields. */
+/**
+ * Each tab of the decorations list has a default bulk action. This maps a tab to the other actions that it offers, each
+ * with its form fields.
+ */
 const otherSteps: Partial<Record<DecorationView, Record<string, StepFieldName[]>>> = {
   proposed: {drop: ['whyDropped'], change: ['decoration', 'ground']},
   sent: {drop: ['whyDropped'], back: ['reason']},
 }
 
 /**
- * Adapts the form below the decorations list to a view. It shows the fields of all the view's steps, but parses only
- * those of the chosen step.
+ * Selects the fields of the bulk-action form for one tab (`view`) of the decorations list. The fields of all the tab's
+ * actions are shown, but only those of the action that the user chose are parsed.
  */
 export function adaptDecorationFields(view: DecorationView, body: Record<string, unknown>): object {
   const others = Object.entries(otherSteps[view] ?? {})
@@ -95,11 +98,15 @@ export const canEditDecorationRow = (
   {career}: DecorationListRow,
 ): boolean => !isOwnDecorationRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
 
-/** Identifies the displayed list. `within` repeats the filter that the user applied. */
+/**
+ * Identifies the part of the decorations list that the user saw. `within` tests whether a row matches the user's
+ * filter.
+ */
 type ListSelection = {year: number; view: DecorationView; within?: (row: DecorationListRow) => boolean}
 
 /**
- * Applies the chosen step to the ticked rows of one view, all or none.
+ * Applies a bulk action, such as nominating or marking as sent, to the ticked rows of the decorations list. If one row
+ * fails, no row is changed.
  * @returns the number of rows
  * @throws Refusal
  */
@@ -141,8 +148,8 @@ async function lockProvinces({db, actor}: Tx): Promise<void> {
 type Choice = {decoration: string; ground: string}
 
 /**
- * Nominates each row for the class that HR chose or, without a choice, the class from the eligibility table. A choice
- * replaces the class of an existing nomination.
+ * Nominates each selected official for a royal decoration. If HR chose a decoration class, that class is used, and
+ * replaces the class of any existing nomination. Otherwise the class comes from the eligibility table.
  */
 async function propose(
   tx: Tx,

@@ -184,7 +184,10 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 
 type Request = Awaited<ReturnType<typeof readRequest>>
 
-/** The rows of one page, the number in each view, and the `total` of this view on which the caller may act. */
+/**
+ * Loads one page of the decorations list and the row count of each tab. `total` is the number of rows in the current
+ * tab that the user may change.
+ */
 async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view, isWithin}: Request, before: number) {
   const officials = decorationOfficialsFilter(ability)
   const groups = (await loadDecorationListIndex(db, officials, year, today)).filter(({listedIn}) => isWithin(listedIn))

@@ -17,7 +17,10 @@ declare module '#core' {
 
 export const decorationProposalStates = ['proposed', 'sent', 'announced', 'dropped'] as const
 
-/** The category of a decoration. An official may be nominated for one order and one medal per year. */
+/**
+ * The category of a royal decoration: an order of honour or the service medal. An official may be nominated for one of
+ * each per year.
+ */
 export type DecorationFamily = 'order' | 'medal'
 
 /**

@@ -92,7 +92,10 @@ export const hasDecorationOrHigher = ({decorations}: Career, decoration: string)
 const serviceCompletionDate = ({breaks = []}: Career, since: Day, years: number): Day =>
   addDays(addYears(adjustStartForServiceBreaks(since, breaks), years), -1)
 
-/** Describes the breaks in service that were deducted, because the start date alone would not explain the result. */
+/**
+ * Describes the breaks in service that were subtracted from an official's years of service. Without this note, the
+ * years would seem not to match the official's start date.
+ */
 const breakNotes = ({breaks = []}: Career): Message[] =>
   breaks.flatMap(({from, backOn}) => {
     if (backOn === null) return []

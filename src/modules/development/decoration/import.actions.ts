@@ -34,7 +34,7 @@ const commonSpellings = [
   ['เหรียญจักร', 'จักร'],
 ] as const
 
-/** Lists the ways to write a class: its name, its abbreviation, or both in either order. */
+/** Lists the accepted spellings of a decoration class: its name, its abbreviation, or both in either order. */
 function listSpellings(decoration: string): string[] {
   const [name = '', abbreviation = ''] = decoration.split(' ')
   const names = new Set([name])

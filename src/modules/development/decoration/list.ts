@@ -74,8 +74,9 @@ const blockIfPending = (
     : verdict
 
 /**
- * Lists the objections to a pending nomination. A reason from HR overrides the eligibility table, but never allows a
- * class that was granted in an earlier year.
+ * Lists the reasons why an official should not get the decoration for which they are nominated. Failing the eligibility
+ * table is no objection if HR recorded a justification. Having received that decoration class in an earlier year is
+ * always an objection.
  */
 function findObjections(
   {state, year, decoration, ground}: DecorationProposal,

@@ -68,7 +68,10 @@ export async function proposeDevelopmentDocument(
   return submitForApproval(tx, deps, {...input, matter: document.matter, subjectId: id})
 }
 
-/** Records that a request ended without approval. If its text was archived, the previous approved text is current again. */
+/**
+ * Handles an approval request that ended without approval. The last approved version of the document, if any, becomes
+ * the current archived version again.
+ */
 export async function restorePreviousApproval(tx: Tx, deps: Deps, id: string): Promise<void> {
   const document = await developmentDocuments.locked(tx, id, null)
   const on = (await readDevelopmentApprovals(tx.db, document)).approved[0]?.closedOn
@@ -77,8 +80,9 @@ export async function restorePreviousApproval(tx: Tx, deps: Deps, id: string): P
 }
 
 /**
- * Locks the document and finds the approval that was recorded from paper by this entry.
- * @throws Refusal conflict if an amendment has followed that approval
+ * Locks the document and finds the approval to which an 'approved on paper' record refers. Such a record is made when
+ * the document was signed outside Mukda and entered later.
+ * @throws Refusal conflict if the document was amended after that approval
  */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const document = await developmentDocuments.locked(tx, entry.subjectId, null)

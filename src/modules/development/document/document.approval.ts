@@ -56,8 +56,9 @@ export const developmentApprovalKinds: Record<DevelopmentDocumentType, ApprovalK
       citation.certainty === 'confirmed'
         ? undefined
         : t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
-    // A governor who is on the list may sign it, because the list grants nothing. A listed user who records the
-    // signature needs a second person to verify it.
+    // Checks for a conflict of interest. A governor who is nominated for a decoration may still sign the list, because
+    // the list only proposes awards. If a nominee enters the governor's signature in Mukda, a second person must verify
+    // that entry.
     async stake({db, actor}, id) {
       const document = await findDevelopmentDocument(db, {id})
       const proposals = document ? await listProvinceDecorationProposals(db, document.unitId, document.year) : []

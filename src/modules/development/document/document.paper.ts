@@ -65,8 +65,8 @@ export const requireDevelopmentAuthor: RequireAuthor = async (_, db, {ability}, 
 }
 
 /**
- * Builds the print model of the latest signed text. The open request is checked too, because a signed text is archived
- * before its request closes.
+ * Builds the print model of the most recently signed version of the document. That version may belong to an approval
+ * request that is still open, because signing archives the document before it closes the request.
  */
 async function drawSigned(_: Deps, db: Reader, id: string) {
   const {open, approved} = await readDevelopmentApprovals(db, {id})

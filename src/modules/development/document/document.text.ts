@@ -58,7 +58,8 @@ async function buildList(
     const {name = '', post, agencyId = ''} = posts.get(officialId) ?? {}
     const officeId = units.get(agencyId)?.officeId ?? agencyId
     const office = freezeName(officeId, units.get(officeId)?.name ?? '')
-    // The number is frozen so that a withdrawn row does not make the following rows differ from the signed list.
+    // Store each row's number with the approval request. Otherwise withdrawing one nomination would renumber the later
+    // rows, and they would all appear to differ from the signed list.
     const number = freezeName(`row-${officialId}-${family}`, String(at + 1))
     return [number, freezeName(officialId, name), `${post ?? ''} ${office}`.trim(), decoration, ground ?? '-']
   })
@@ -84,7 +85,8 @@ export const buildDevelopmentDocument: ApprovalKind['draw'] = async (db, id, fro
   const {say: freezeName, usedNames: names} = createNameFreezer(frozenNames)
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const body = await (matter === developmentPlanType ? buildPlan : buildList)(db, document, province, freezeName)
-  // The amendment number is frozen, so that it does not increase when this request is approved.
+  // The amendment number is the count of approvals so far. Store it with the request, because approving this request
+  // raises the count and would otherwise change the title.
   const amendment = freezeName('amendment', String((await readDevelopmentApprovals(db, document)).approved.length))
   const title = markAmendment(developmentDocumentTitle(document), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}

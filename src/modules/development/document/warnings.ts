@@ -9,8 +9,8 @@ import {findDevelopmentDocument, readDevelopmentApprovals} from './document.stor
 import {type DevelopmentDocumentKey, developmentPlanType} from './document.ts'
 
 /**
- * Matches the reasons that involve salary or discipline. They are not spelled out, because many people read an approval
- * slip.
+ * Matches the reasons for ineligibility that involve salary or discipline. Warnings omit the details of these reasons,
+ * because many people read an approval request.
  */
 const privateReasons = /^decoration\.why\.(penalty|suspended|salary|paid)/
 
@@ -49,7 +49,10 @@ export const buildObjectionQuestions = (rows: DecorationListRow[]): Message[] =>
       values: {name, decoration: decoration ?? ''},
     }))
 
-/** Returns a question for each row whose person and class are not on the signed list, if a list was signed. */
+/**
+ * Returns a confirmation question for each nomination that is missing from the signed decorations list, or appears
+ * there with a different decoration. Returns none if no list was signed.
+ */
 export async function buildUnsignedNomineeQuestions(
   db: Reader,
   key: DevelopmentDocumentKey,

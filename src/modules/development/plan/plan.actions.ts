@@ -249,7 +249,10 @@ export async function recordActivityProgress(
   else await individualPlans.change(tx, plan, {state}, state === 'done' ? 'done' : 'resumed')
 }
 
-/** Removes the copy of a moved activity from next year's plan, unless someone has already agreed to that plan. */
+/**
+ * Undoes the postponement of an activity by removing its copy from next year's plan. The copy stays if the official or
+ * the superior has already agreed to that plan.
+ */
 async function removeMovedCopy(
   tx: Tx,
   {officialId, fiscalYear}: IndividualPlan,

@@ -133,8 +133,8 @@ function planFormRoutes(router: Routes, deps: Deps): void {
         ? it.activityFollowUpStatuses
         : ['running']
       return {
-        // The schema accepts every status, including those not offered, so that the action can explain who may complete
-        // an activity.
+        // Parse every status, even one that this user is not offered. A user who may not mark an activity as done then
+        // gets a message saying who may, instead of a generic validation error.
         progress: field.parsedBy(
           field.radios(offered, 'individualPlan.progress'),
           act.activityProgressFields.progress.schema,

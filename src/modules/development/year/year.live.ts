@@ -53,7 +53,8 @@ export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on:
   const needs = await countDevelopmentNeeds(db, null, year, on)
   const smallest = await readSetting(db, 'integrity.smallestShown', on)
   const people = (count: number) => (count < smallest ? t('development.needs.few', {smallest}) : String(count))
-  // Suppressed small counts sort as equal, because their order would reveal their relative sizes.
+  // Small counts are hidden on the page for privacy. Sort all of them as if they were equal, because their order would
+  // reveal which is larger.
   const gaps = needs.gaps.toSorted(
     (a, b) => Math.max(b.people, smallest - 1) - Math.max(a.people, smallest - 1) || a.need.localeCompare(b.need, 'th'),
   )

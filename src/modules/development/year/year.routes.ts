@@ -34,7 +34,10 @@ const documents = {
   plan: developmentPlanLivePage,
   report: withRecordCoverage(developmentRecordSource, developmentReportLivePage),
 }
-/** Limits the needs shown, because free-text needs are numerous and most occur in only one appraisal. */
+/**
+ * The maximum number of training needs to display. Needs are typed freely in appraisals, so there are many, and most
+ * occur only once.
+ */
 const maxNeeds = 40
 
 export function developmentYearRoutes(router: Routes, deps: Deps): void {

@@ -249,7 +249,10 @@ const cachedFigures = cached(async (db: Reader, unitId: string, fiscalYear: numb
     courses,
     measures,
     staff: Number(people.count),
-    /** The number of destroyed plans. These plans and their hours are missing from the other figures. */
+    /**
+     * The number of individual development plans that were deleted after their retention period. The other figures
+     * include neither those plans nor their training hours.
+     */
     deleted,
     developed: hours.size,
     reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,

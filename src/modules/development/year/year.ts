@@ -34,7 +34,10 @@ export const developmentPath = '/duties/development'
 export const developmentYearPath = (fiscalYear: number, page = ''): string =>
   `${developmentPath}${page}?year=${fiscalYear}`
 
-/** Returns the day whose staff, names and settings apply to a year: today, or the last day of a year that is over. */
+/**
+ * Returns the date as of which staff lists, names and settings are read for a fiscal year: today, or the year's last
+ * day if the year has ended.
+ */
 export const reportingDay = (fiscalYear: number, today: Day): Day =>
   fiscalYearEnd(fiscalYear) < today ? fiscalYearEnd(fiscalYear) : today
 

@@ -38,8 +38,8 @@ const formatDutyReference = ({kind, fiscalYear}: DutyTable): string =>
   `${translator('th')(`duty.kind.${kind}`).replace(/ \(.*/, '')}/${fiscalYear}`
 
 /**
- * Whether an open duty year uses one of this year's live pages as evidence, and so needs this year's data in order to
- * close.
+ * Whether another duty year that is still open uses, as evidence, a page generated from this year's records. If so,
+ * these records must not be destroyed yet, because the page is generated and archived when that other year closes.
  */
 async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<boolean> {
   const found = await db
@@ -56,8 +56,9 @@ async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTabl
 }
 
 /**
- * Lists the IDs of finished PMQA actions that were copied into the next year when it opened and then removed
- * immediately. Their events still contain this year's data.
+ * Lists the IDs of short-lived copies of this year's PMQA (management quality) improvement actions. Opening the next
+ * year copies the actions, then removes those already finished. The audit events of the removed copies still contain
+ * this year's data.
  */
 export async function listRemovedActionCopyIds(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
   const next = kind === 'pmqa' && (await findDutyYear(db, unitId, kind, fiscalYear + 1))
@@ -78,7 +79,8 @@ export async function listRemovedActionCopyIds(db: Reader, {unitId, kind, fiscal
 async function destroyDutyYear(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const duty = await duties.locked(tx, id, null)
-  // Keep these facts, because the compliance rules still need them to check the same year's ethics duty.
+  // When a year of the openness (public disclosure) duty is destroyed, keep the summary values from
+  // `loadOpennessComplianceFacts`. The compliance rules for the same year's ethics duty still read them.
   const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
   await wipeServiceData(tx, {
     [dutySubject]: [id],

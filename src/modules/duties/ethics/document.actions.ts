@@ -100,8 +100,9 @@ export function defineEthicsPaperApproval(kind: EthicsDocumentKind): PaperAct {
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
     const duty = requireOpenDuty(await duties.locked(tx, entry.subjectId, null))
     const {state, requests, signed, approvals} = await readEthicsDocumentState(tx.db, duty.id, kind)
-    // IDs sort chronologically and a paper entry is written just before its request, so the first later request belongs
-    // to this entry.
+    // Only the latest approval can be changed, so check that `entry`, the record of a signature on paper, belongs to
+    // that approval. Such a record is created just before its approval request, and IDs sort by time. Its request is
+    // therefore the first one with a greater ID.
     if (state === 'proposed' || !signed || signed !== requests.findLast(({id}) => id > entry.id))
       throw conflict('decision.earlier.superseded')
     return {duty, decisionId: signed.id, previousDay: approvals[1]?.closedOn}

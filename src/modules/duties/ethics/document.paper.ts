@@ -69,7 +69,8 @@ async function buildContentBlocks(
 ): Promise<Record<string, DocumentBlock[]>> {
   if (kind === 'plan')
     return {กิจกรรมตามแผน: toDocumentBlocks([{table: buildEthicsPlanTable(await readPlannedActivities(db, id), thai)}])}
-  // A far-future date makes the report cover the whole year and use the latest setting for when the records begin.
+  // Pass a far-future date as 'today', so that the report covers the whole fiscal year. This also selects the newest
+  // value of the setting that says when the office began keeping ethics records in Mukda.
   const blocks = await buildEthicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
   return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
 }
@@ -120,7 +121,10 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
 
 export const ethicsTemplates = {plan: defineTemplate('plan'), report: defineTemplate('report')}
 
-/** Makes the signed text the latest edition again, after an amendment that was archived has lost its approval. */
+/**
+ * Archives the last approved text of an ethics plan or report again, making it the current version. This is needed when
+ * an amendment was archived and its approval was then withdrawn.
+ */
 export async function restoreSignedEthicsEdition(
   tx: Tx,
   deps: Deps,

@@ -90,8 +90,9 @@ export async function changeEthicsActivity(
 }
 
 /**
- * Records that the ethics report was sent. If it is sent again, the first letter and its date still count. A report
- * that was not submitted for approval in Mukda is archived as it is now, without a signature.
+ * Records that the ethics report was sent. Sending the report again does not replace the letter number and date of the
+ * first sending. A report that was not submitted for approval in Mukda is archived with its current content and no
+ * signature.
  */
 export async function recordEthicsReportSent(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
   await lockEthicsYear(tx, dutyId)
@@ -161,8 +162,8 @@ type Official = {officialId: string; unitId: string; name: string}
 export const conductMeasureAuthority = (typing: RecordingContext, {unitId, ...official}: Official): SigningPolicy => ({
   concerned: [official],
   allowsTypist: true,
-  // Refer to the official instead of the breach, because a new breach gets a different ID when its form is resubmitted
-  // after verification.
+  // Identify the signed order by the official's ID and not by the breach's ID. A new breach has no stable ID yet: it
+  // gets a different one when the form is resubmitted after a second person has verified the signature.
   about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
     const [post] = await loadOfficialPositionsOnDate(typing.db, [official.officialId], day)

@@ -207,9 +207,10 @@ export async function loadOfficialNamesAndProvinces(db: Reader, ids: readonly st
 }
 
 /**
- * Determines when the ethics records begin: when HR first recorded who is responsible, or at an earlier breach.
- * Activities are ignored, because past activities get entered without that period's breaches. Questions are ignored
- * because HR does not enter them.
+ * Determines the date from which Mukda's ethics records can be taken as complete. That is when HR first recorded who is
+ * responsible for ethics, or the date of an earlier recorded breach. Activities are not used, because HR may enter old
+ * activities without entering the breaches of the same period. Questions are not used, because staff submit them
+ * without HR.
  */
 export const ethicsRecordSource: RecordSource = {
   setting: 'records.ethics',
@@ -219,8 +220,8 @@ export const ethicsRecordSource: RecordSource = {
       db.selectFrom('ethicsBreach').where('retractedOn', 'is', null),
       'orderedOn',
     )
-    // Dates after the first use are omitted, so that a long gap without breaches does not make the first use look like
-    // a backdated entry.
+    // Omit the breaches after `firstUse`. The start-date calculation treats a date followed by a long gap as a stray
+    // backdated entry. Breaches are rare, so including them could cause `firstUse` to be discarded.
     return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches
   },
 }

@@ -9,8 +9,8 @@ export const ethicsDocumentKinds = ['plan', 'report'] as const
 export type EthicsDocumentKind = (typeof ethicsDocumentKinds)[number]
 
 /**
- * The definitions of the ethics plan and the yearly report. `act` names the approval when it is recorded from paper,
- * and `column` stores the approved request's ID.
+ * The definitions of the ethics plan and the yearly report. `act` is the key used to record an approval that was signed
+ * on paper and entered later. `column` is the column that stores the approved request's ID.
  */
 export const ethicsDocuments = {
   plan: {
@@ -79,7 +79,9 @@ type ActivityTable = CommonColumns & {
   staff: number
   citizens: number
   words: string | null
-  /** The planned activity that this activity carried out. */
+  /**
+   * The ID of the entry in the year's ethics plan that this activity fulfils, or null if the activity was unplanned.
+   */
   plannedId: string | null
 }
 

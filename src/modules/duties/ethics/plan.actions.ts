@@ -26,15 +26,16 @@ export async function planEthicsActivity(tx: Tx, dutyId: string, input: PlannedA
 }
 
 /**
- * Changes a planned activity, or removes it if `input` is null. A recorded activity that carried it out remains, as an
- * unplanned activity.
+ * Changes an entry in the year's ethics plan, or removes the entry if `input` is null. An activity that was held under
+ * a removed entry is not deleted, and becomes an unplanned activity.
  */
 export async function changePlannedActivity(tx: Tx, {dutyId, id, version}: Target, input: PlannedActivityInput | null) {
   await lockEthicsYear(tx, dutyId)
   await assertEthicsDraft(tx.db, dutyId, 'plan')
   const row = await plannedEthicsActivities.locked(tx, id, version, {dutyId})
   if (input) return plannedEthicsActivities.change(tx, row, input, 'corrected')
-  // Keep the references to an activity of the signed plan, because it is restored if the amendment is abandoned.
+  // Unlink the held activities from the removed plan entry, unless the signed plan contains that entry. In that case
+  // the removal is part of a draft amendment, and abandoning the amendment brings the entry back.
   if (!(await readSignedEthicsPlan(tx.db, dutyId))?.some((each) => each.id === id)) await detachActivities(tx, row)
   await plannedEthicsActivities.remove(tx, row, 'struck')
 }

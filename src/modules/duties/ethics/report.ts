@@ -30,8 +30,8 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
     ...[staff, citizens].map((count) => count.toLocaleString('en')),
   ])
   const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
-  // The usual wrapper for unrecorded periods is not used here, because it would also hide content that is valid for a
-  // year without records.
+  // Check here whether the period predates the office's ethics records in Mukda. Other pages use a shared wrapper for
+  // this check, but the wrapper would also hide content that does not depend on those records.
   const unrecorded = await findUnrecordedPeriod(db, ethicsRecordSource, period, t)
   const blocks = (withoutActivities: string): LivePageBlock[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},

@@ -46,8 +46,8 @@ async function addPage(tx: Tx, deps: Deps, item: DutyItemTable, input: NewDutyEv
 }
 
 /**
- * Marks evidence as withdrawn, keeping its row and the reason. A completed item is reopened if this was its only
- * evidence or its published evidence.
+ * Marks a piece of evidence as withdrawn, keeping its row and the reason. A completed checklist item is reopened if it
+ * has no other evidence, or if the withdrawn evidence was the one shown to the public.
  */
 export const dutyEvidenceWithdrawal = dutyEvidence.withdrawal({
   parent: (tx, id) => lockDutyItem(tx, id, 'answer'),

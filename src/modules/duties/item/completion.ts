@@ -17,7 +17,10 @@ export type Completion = {
 
 declare module '#core' {
   interface Module {
-    /** The module's automatic completions of duty items, keyed by the names that checklists use in `doneBy`. */
+    /**
+     * The module's rules for marking checklist items as done automatically, keyed by the names that checklists use in
+     * `doneBy`.
+     */
     completions?: Record<string, Completion>
   }
 }

@@ -178,8 +178,8 @@ export async function reopenDutyItem(tx: Tx, id: string, version: number | null 
 }
 
 /**
- * Updates the items that other records complete automatically. The state is stored, so that pages need no further
- * queries.
+ * Marks checklist items as done, or reopens them, according to whether the record that completes each item
+ * automatically exists. The status is stored on the item, so that pages need not query those records.
  */
 async function syncCompletions(tx: Tx, completions: Map<string, Completion>): Promise<void> {
   for (const found of await listItemsByCompletion(tx.db, [...completions.keys()])) {

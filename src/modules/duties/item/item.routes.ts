@@ -217,8 +217,8 @@ async function buildEvidenceModels(
 }
 
 /**
- * Builds the notice that names the record which has completed the item, or will. Returns null if no module defines the
- * item's `doneBy`.
+ * Builds the notice that tells the user which record, such as an approved plan, marks this item as done automatically.
+ * Returns null if no module defines the rule named in the item's `doneBy`.
  */
 function recordNotice({item: {doneBy, recordOn, state}, deps, t}: DutyItemContext) {
   if (!listDutyCompletions(deps.modules).some(([name]) => name === doneBy)) return null

@@ -33,8 +33,8 @@ export const newDutyItemColumns = ({id, unitId, kind}: DutyTable) =>
   ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
 
 /**
- * Renames the items whose codes the new checklist needs. Codes must stay unique within a year, even while two items
- * swap codes or a dropped item still has the code.
+ * Changes the codes of existing items so that the new checklist can use them. Codes must be unique within a year at
+ * every moment, so this is needed when two items swap codes or a dropped item still has a wanted code.
  */
 async function freeCodes(tx: Tx, all: readonly DutyItemTable[], {added, kept}: ChecklistChanges) {
   const wanted = new Set([...added, ...kept.map(({listed}) => listed)].map(({code}) => code))
@@ -85,8 +85,8 @@ export async function assertChecklistEditable(db: Reader, duty: DutyTable): Prom
 }
 
 /**
- * Builds the column changes for a checklist's source. Entering a source confirms the checklist, and clearing it
- * restores the certainty of the original checklist file.
+ * Builds the column changes for the citation of the document that a checklist is based on. Entering a citation marks
+ * the checklist as confirmed. Clearing it resets `listCertainty` to the value in the original checklist file.
  */
 function buildSourceChanges(tx: Tx, deps: Deps, duty: DutyTable, source?: string | null): Partial<DutyTable> {
   const confirmation = {listConfirmedOn: tx.today, listConfirmedByName: tx.actor.name}

@@ -99,8 +99,8 @@ export function pageChoiceFields(list: readonly ChecklistItem[] = [], context?: 
 }
 
 /**
- * Validates that a PMQA entry has a category and check points for every level. Check points must be unique within an
- * item, because claims are stored by their text.
+ * Validates that an item of the PMQA (management quality) checklist belongs to a category and has check points for
+ * every level. No two check points of an item may have the same text, because answers use that text as their key.
  */
 export function validateChecklistEntry(
   {code, levels = []}: Partial<ChecklistEntry>,
@@ -131,8 +131,9 @@ export function checklistEntryValues({code, title, demands, page, more}: Checkli
 }
 
 /**
- * Builds an item's columns from an entry, keeping from `was` whatever the entry does not specify. Choosing a live page
- * also sets its year offset and companion pages.
+ * Builds a checklist item's columns from a form or workbook entry. Values that the entry lacks are kept from the
+ * existing item, `was`. If the entry chooses a Mukda-generated page as evidence, the item also gets that page's usual
+ * `yearsBack` and the pages usually published with it.
  */
 export function buildChecklistItem(
   entry: ChecklistEntry,

@@ -114,8 +114,8 @@ export function checklistRoutes(router: Routes, deps: Deps): void {
         year.list.map(({position, page}) => [field.rowField('page', position), page ?? noLivePageChoice]),
       ),
     }),
-    // Both versions only increase, so their sum changes if the checklist or the upload's interpretation has changed
-    // since the preview.
+    // The form must be rejected if either the duty year or the uploaded workbook's import record changed after the
+    // preview. Their version numbers only increase, so one sum detects a change in either.
     version: ({duty, sent}) => duty.version + sent.version,
     view: 'duties/list-preview',
     model: async (year, {page}, ctx) => ({

@@ -127,9 +127,10 @@ export const isOnChecklist = ({listed, state}: DutyItemTable): boolean => listed
 export const normaliseItemTitle = (title: string): string => title.replace(/\s/g, '').toLowerCase()
 
 /**
- * Matches each entry of a new checklist to the existing item that it continues. Checklists are renumbered from year to
- * year, so titles take precedence over codes. ITA items also get reworded, so they are matched by live page or similar
- * title too. `recognised` excludes the pairs that share only a code.
+ * Matches each entry of a new checklist to the corresponding existing item. Checklists are renumbered every year, so a
+ * matching title outranks a matching code. Items of the transparency assessment (ITA) also get reworded, so they can
+ * match by evidence page or similar title too. Returns every match in `all`, and the matches based on more than the
+ * code in `recognised`.
  */
 export function matchChecklistEntries<Entry extends MatchableItem>(
   items: readonly DutyItemTable[],

@@ -9,12 +9,16 @@ export type LivePageOption = {value: string; label: string}
 
 const minSimilarity = 0.55
 const sameCodeBonus = 0.15
-/** A match is ambiguous unless its score exceeds that of every rival by this much. */
+/**
+ * The minimum margin by which the best title match must beat the next best in similarity score. A closer result is
+ * treated as ambiguous.
+ */
 const minLead = 0.05
 
 /**
- * Patterns for statistics, reports and channels. Titles of different types never match, because a plan and its report,
- * or a complaint procedure and its statistics, have nearly identical titles.
+ * Patterns that classify a checklist title as being about statistics, a report or a contact channel. Titles of
+ * different classes are never matched. Otherwise nearly identical titles, such as those of a plan and of the report on
+ * that plan, would be confused.
  */
 const documentTypes = [/สถิติ/, /^(รายงาน|สรุป|ผล)|รายงานผล/, /^(ข้อมูล)?ช่องทาง/]
 

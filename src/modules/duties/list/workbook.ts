@@ -107,8 +107,9 @@ export async function parseChecklistTable(
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
     const item = all.get(entry)
-    // Except in PMQA, the same code with a different title may be an unrelated item, so it does not inherit the old
-    // page and requirements.
+    // Choose the existing item whose evidence page and requirements this row inherits. In the PMQA checklist, a
+    // matching code is enough. In other checklists, the same code with a different title may be an unrelated item, so
+    // nothing is inherited.
     const was = item?.kind === 'pmqa' ? item : recognised.get(entry)
     const page = entry.page === undefined ? (was?.page ?? null) : entry.page
     const demands = was && entry.values.demands === undefined ? readJson(was.demands) : entry.demands

@@ -18,8 +18,8 @@ import {
 } from './disclosure.ts'
 
 /**
- * Generates the content that would be published for an item today. If its main live page is empty, the companion pages
- * are omitted too.
+ * Generates, from current records, the pages that would be published for a checklist item today. An item has one main
+ * page and may have supplementary pages. If the main page is empty, the supplementary pages are omitted too.
  */
 export async function generateDisclosureContent(deps: Deps, db: Reader, item: DutyItemTable, year: number) {
   const parts: DisclosurePart[] = []
@@ -44,8 +44,8 @@ const hashContent = (content: DisclosurePart[]) => hash('sha256', JSON.stringify
 export const previewHashField = (shown: DisclosurePart[][]) => ({name: 'seen', value: shown.map(hashContent).join(' ')})
 
 /**
- * The self-check submitted when publishing. `met` lists the requirements found met, and the item is done if all of them
- * are.
+ * The user's own assessment of an item, submitted when publishing it. `met` lists the requirements that the user ticked
+ * as met. If all are ticked, the item is marked as done.
  */
 type SelfCheckInput = {version: number | null; met: string[]}
 
@@ -200,7 +200,11 @@ export async function withdrawDisclosure(tx: Tx, itemId: string, id: string, rea
   else await dutyItems.update(tx, item, {})
 }
 
-/** Corrects when a link was published. Mukda itself publishes pages and files, so their dates are certain. @throws Refusal */
+/**
+ * Corrects the publication date of a disclosure that links to an external website. Other disclosures are published by
+ * Mukda itself, so their dates need no correction.
+ * @throws Refusal
+ */
 export async function correctPublicationDate(
   tx: Tx,
   itemId: string,

@@ -77,7 +77,10 @@ export const listPublishedItems = (db: Reader, provinceId: string, year: number)
     .orderBy('dutyItem.position')
     .execute()
 
-/** Reads the newest public copy of a live page about a fiscal year, under whichever item it was published. */
+/**
+ * Reads the most recently published snapshot of the generated page `page` for a fiscal year. The disclosures of all
+ * checklist items are searched.
+ */
 export async function readPublishedBlocks(db: Reader, provinceId: string, page: string, year: number) {
   const editions = await selectPublicEditions(db, provinceId)
     .select('disclosure.content')

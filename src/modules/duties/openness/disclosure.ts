@@ -39,7 +39,10 @@ type DisclosureTable = ItemRowColumns & {
   url: string | null
   /** The evidence whose files this edition publishes. */
   evidenceId: string | null
-  /** The names of the live pages that this edition contains, or that its link replaces, as JSON. */
+  /**
+   * The names of the Mukda-generated pages that this disclosure contains, as JSON. If the office published an external
+   * URL instead, these are the pages that the URL substitutes for.
+   */
   pages: Json<string[]>
   /** The snapshot of the live pages at publication, as JSON. It is an empty list for a link or files. */
   content: string
@@ -65,7 +68,7 @@ export const readPublishedParts = frozenJsonReader<AcceptedBy<typeof publishedPa
   publishedPartsSchema,
 )
 
-/** A page of an item that has nothing to publish. */
+/** A generated page that should be part of an item's disclosure but has no content, with the reason. */
 export type MissingDisclosurePart = {page: string; fiscalYear: number; reason: LivePageBlock['missingBecause']}
 
 export const opennessPortalSegment = 'open'

@@ -5,7 +5,10 @@ import type {DutyPageContext} from '../kind-hooks.ts'
 import {readPublicContents} from './disclosure.store.ts'
 import {readPublishedParts} from './disclosure.ts'
 
-/** Earlier releases stored the note about missing records without `missingBecause`, so its wording identifies it. */
+/**
+ * Recognises the 'no records for this period' note by its text. Earlier releases stored that note without the
+ * `missingBecause` marker.
+ */
 const isMissingNote = ({text, missingBecause}: LivePageBlock) =>
   missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
 

@@ -1,5 +1,5 @@
-// The public disclosure pages. They show published snapshots, and consult the live records only for the date on which
-// those records begin.
+// The public disclosure pages. They show the snapshots taken at publication. The only current value that they read is
+// the date from which the office has kept records in Mukda, to warn about figures for earlier periods.
 
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
@@ -72,8 +72,8 @@ const markBlockUnrecorded = ({text, table, ...block}: LivePageBlock): LivePageBl
 })
 
 /**
- * Adds a warning to published figures that cover a period which turned out not to be recorded, and replaces their
- * 'none' with 'not recorded'.
+ * Adds a warning to published figures for a period before the office kept those records in Mukda. The word 'none' is
+ * replaced with 'not recorded', because the true number is unknown.
  */
 async function annotateUnrecordedPeriods(deps: Deps, content: DisclosurePart[]): Promise<DisclosurePart[]> {
   const today = {db: deps.db, on: deps.clock.today(), t: thai}

@@ -67,8 +67,8 @@ export const opennessHooks: DutyKindHooks = {
         },
       ),
     )
-    // Confirming a checklist's items does not confirm its calendar, so the calendar is flagged until the office enters
-    // this year's dates.
+    // Warn that the assessment dates may be another year's until the office enters this year's calendar. Confirming the
+    // checklist does not clear this warning, because that confirms only the items.
     const isBorrowed =
       findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))

@@ -34,8 +34,8 @@ export type DisclosureSummary = Awaited<ReturnType<typeof listDisclosures>>[numb
 const byDate = (one: DisclosureSummary, other: DisclosureSummary) => one.publishedOn.localeCompare(other.publishedOn)
 
 /**
- * Finds the edition that gives an item its publication date, from its editions sorted newest first. A withdrawal on or
- * before the deadline cancels that edition and all earlier ones.
+ * Finds the published version whose date counts as an item's publication date. Pass the versions newest first. If a
+ * version was withdrawn on or before the publishing deadline, neither that version nor any earlier one counts.
  */
 function firstEdition(editions: DisclosureSummary[], closesOn: Day | null): DisclosureSummary | undefined {
   const cancelled = editions.findIndex(
@@ -45,8 +45,8 @@ function firstEdition(editions: DisclosureSummary[], closesOn: Day | null): Disc
 }
 
 /**
- * Summarises what a duty year has published, as of `day` if given. `latest` is the first valid edition of the item that
- * was published last.
+ * Summarises which items of a duty year are published, as of `day` if given. Each item counts as published from its
+ * first valid disclosure. `latest` is the most recent of those disclosures, and so shows when publishing was completed.
  */
 export async function summarisePublications(db: Reader, duty: DutyTable, day?: Day) {
   const [items, editions] = await Promise.all([listDutyItems(db, duty.id), listDisclosures(db, 'dutyId', duty.id)])

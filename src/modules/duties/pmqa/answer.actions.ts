@@ -1,5 +1,5 @@
-// Actions on a single PMQA item: answering it, planning an improvement action for its gap, and carrying both over to a
-// new year.
+// Actions on one item of the PMQA (management quality) self-assessment: saving the answer, planning an improvement for
+// a weakness, and copying answers and improvements to the next year.
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
@@ -94,7 +94,8 @@ export async function savePmqaAnswer(tx: Tx, deps: Deps, itemId: string, input: 
   if ((criterion.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const problems = validatePmqaAnswerTexts(input, input.done)
   if (problems.length > 0) throw invalid(problems)
-  // While the form hides the check points, keep the stored claims for when the checklist is confirmed.
+  // The form hides the check points while the checklist is unconfirmed, and so submits none. Keep the stored record of
+  // which check points are met, because it is needed again once the checklist is confirmed.
   const isHidden = !pmqaYear.computed && input.claims.length === 0
   const claims: CheckPointClaims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
@@ -157,8 +158,8 @@ async function carryOverAction(
 }
 
 /**
- * Copies last year's profile and answers to a new year as drafts. No check point counts until it has evidence from the
- * new year.
+ * Copies last year's organisation profile and PMQA answers to a new year as drafts. A copied check point adds nothing
+ * to the score until evidence from the new year is attached.
  */
 export const copyPmqaYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pairs, deps) => {
   const [last] = await loadPmqaYears(tx.db, [years.from])

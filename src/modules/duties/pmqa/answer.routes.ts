@@ -98,8 +98,8 @@ export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
   })
   router.get(pmqaItemPath(':id', 'print'), async (ctx) => {
     const {standing, criterion, t} = await loadCriterionContext(ctx, deps, 'read')
-    // The warnings are not printed, because a single item is unsigned and must fit on two pages. The full report prints
-    // them.
+    // Show the warnings on screen only. The printout of a single item must fit on two pages, and has no signer who
+    // needs to be warned. The full report does print the warnings.
     const notes = buildPmqaDocumentNotes(standing, t).map(({text, href}) => ({text, href}))
     await showDocument(ctx, deps, 'duties/pmqa/print', buildPmqaItemDocument(standing, criterion), notes)
   })

@@ -118,8 +118,8 @@ export async function submitPmqaReview(
 }
 
 /**
- * Changes the review date. The review is dated by its approval request, so correcting that request's date moves the
- * review too.
+ * Changes the date of the working group's PMQA review. The review date must equal the date of the approval request, so
+ * this is called when that request's date is corrected.
  */
 export async function redatePmqaReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
   const {assessment: row} = await loadPmqaYear(tx.db, await duties.locked(tx, dutyId, null))
@@ -166,7 +166,10 @@ export async function recordPmqaSubmission(tx: Tx, dutyId: string, version: numb
   await pmqaAssessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
 }
 
-/** Records, corrects or removes the self-assessment's score from the system of ก.พ.ร. A signed document stays as it is. */
+/**
+ * Records, corrects or removes the self-assessment score that a user copied from the online system of the Office of the
+ * Public Sector Development Commission (ก.พ.ร.). Documents that are already signed do not change.
+ */
 export async function recordPmqaOwnScore(tx: Tx, dutyId: string, version: number | null, totals: EnteredTotals | null) {
   const {row} = await lockExistingAssessment(tx, dutyId, 'score', version)
   await pmqaAssessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
@@ -209,8 +212,8 @@ export async function recordPmqaAssessorResult(
 }
 
 /**
- * Returns the range in which an indicator's targets must lie for it to accept the PMQA score. The lower bound of 100
- * excludes percentages.
+ * Returns the range of targets that identifies a performance indicator as measured in PMQA points. Only such an
+ * indicator can receive the PMQA score. Targets must exceed 100, which rules out indicators measured in percent.
  */
 export const pmqaTargetRange = (levels: readonly PmqaLevel[]) => ({above: 100, most: maxPmqaScore(levels) / 100})
 
@@ -243,8 +246,8 @@ export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> 
 }
 
 /**
- * The approval of a PMQA assessment when recorded from paper. It has no `withdraw`, because amending the assessment
- * withdraws it.
+ * Handles a PMQA approval that was signed on paper and entered later. There is no `withdraw` handler, because users
+ * withdraw the approval by amending the assessment.
  */
 export const pmqaApprovalPaperAct: PaperAct = {
   label: 'pmqa.stage.approved',

@@ -138,7 +138,10 @@ function chooseScores(marks: PmqaScoringData, {kind: origin}: ScoreBasis, assess
     assessedItems: recomputed?.items ?? new Map(Object.entries(assessorScores)),
     /** The score that the pages show. */
     final,
-    /** The score that rules and agreements may use. */
+    /**
+     * The score that compliance rules and performance agreements may use. It is null if the score was computed from a
+     * checklist that the office has not confirmed.
+     */
     official: final?.origin === 'unconfirmed' ? null : final,
   }
 }
@@ -171,7 +174,10 @@ export function evaluatePmqaYear(duty: DutyTable, rows: PmqaYearRows) {
     ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, basis, supported},
     levels,
     ...scores,
-    /** The codes of items whose reviewed score exceeds what their check points currently support. */
+    /**
+     * The codes of the items whose score, as saved at the review, is higher than the score calculated from the check
+     * points that are met now.
+     */
     pastGate: [...(scores.computed?.items ?? [])].flatMap(([code, score]) =>
       score > (supported.items.get(code) ?? 0) ? [code] : [],
     ),

@@ -1,4 +1,4 @@
-// The schema of the frozen marks of a PMQA self-assessment.
+// The schema of the snapshot of scoring data that is saved when a PMQA self-assessment is reviewed.
 import {z} from 'zod'
 
 const levelSchema = z.object({

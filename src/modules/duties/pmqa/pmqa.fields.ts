@@ -49,7 +49,10 @@ export const pmqaItemScoreRows = (year?: Pick<PmqaYear, 'marks' | 'computed'>) =
     },
   })
 
-/** The overall score and the categories' scores, as the system of ก.พ.ร. shows them. */
+/**
+ * Builds the fields for the overall and category scores that a user copies from the online PMQA system of ก.พ.ร.
+ * (OPDC).
+ */
 export function pmqaTotalsFields(year?: Pick<PmqaYear, 'marks'>) {
   const {categories = [], levels = []} = year?.marks ?? {}
   const schema = optionalDecimal({places: 2, min: 0, max: maxPmqaScore(levels)})

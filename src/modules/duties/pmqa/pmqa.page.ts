@@ -225,7 +225,8 @@ async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): P
     ...link(may.keep, 'gap', 'gap'),
     ...link(true, 'print', 'printItem'),
   ]
-  // The supplied checklist's text mentions check points, which are hidden in a year whose score is entered by hand.
+  // Remove the mention of check points from the requirement's text if this year's score is entered by hand, because the
+  // page then shows no check points.
   const wordDemand = (text: string) => (now.computed ? text : text.replace('หลักฐานของจุดตรวจที่ผ่าน', 'หลักฐาน'))
   return {main: [{view: 'duties/pmqa/item', model}], ways: links, wordDemand}
 }

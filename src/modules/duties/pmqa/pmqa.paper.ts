@@ -160,7 +160,10 @@ function reviewedScoreBlocks(now: PmqaYear): LivePageBlock[] {
 const findApprovingStep = async (db: Reader, requestId: string) =>
   (await listDecisionSteps(db, requestId)).findLast(({outcome}) => outcome === 'approve')
 
-/** Counts the signed editions by their signatures, because an amendment withdraws the approved request. */
+/**
+ * Counts how many versions of the assessment were signed. It counts signatures instead of approved requests, because
+ * amending an assessment changes its approved request to withdrawn.
+ */
 async function countApprovals(db: Reader, dutyId: string): Promise<string> {
   const steps = await Array.fromAsync(await listRecordDecisions(db, dutySubject, dutyId), ({id}) =>
     findApprovingStep(db, id),
@@ -204,7 +207,7 @@ export const pmqaDocument: DocumentTemplate = {
   unkept: async () => [],
 }
 
-/** The Thai names of the levels, which the lists give in English. */
+/** The Thai names of the PMQA scoring levels. The checklist files name the levels in English. */
 const thaiBandNames = new Map([
   ['Basic', 'พื้นฐาน (Basic)'],
   ['Advance', 'ก้าวหน้า (Advance)'],
@@ -284,7 +287,8 @@ export const pmqaApproval: ApprovalKind = {
     }
     const {overall} = now.own
     const band = bandName(now, overall, thai)
-    // A request that was proposed with the level's English name must keep reading as it was frozen.
+    // Older approval requests printed the PMQA level's name in English. They keep the English name, so that their text
+    // still matches what was submitted. New requests use Thai.
     const isInThai = say('bandLanguage', frozen ? 'en' : 'th') === 'th'
     const body = shippedBody({
       kind: pmqaDocumentType,

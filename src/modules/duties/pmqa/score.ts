@@ -2,9 +2,9 @@
 // fractions until output, so that nothing is rounded twice.
 
 /**
- * A scoring level from the year's checklist. `worth` is the total for all its check points. A `gated` level counts only
- * if all lower levels are complete. `from` is the overall score at which its band begins, and `indicator` is the
- * indicator score at that point.
+ * A scoring level from the year's PMQA checklist. `worth` is the points that an item earns by meeting all the level's
+ * check points. A `gated` level earns points only if all lower levels are complete. The office as a whole reaches this
+ * level at an overall score of `from`, which converts to the performance indicator score `indicator`.
  */
 export type PmqaLevel = {name: string; worth: number; gated: boolean; from: number; indicator: number}
 

@@ -23,8 +23,8 @@ import {type DocketSnapshot, defineStepKind, possibleStepIf} from '../step/step.
 const appealStepDefaults = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
 /**
- * A filing deadline and whether the filing was late. A person's deadline moves to the next working day (DY-03), so
- * `lastOn` is null if that year's holidays are unknown.
+ * The last day for filing an appeal or similar request, and whether the filing was late. A deadline that falls on a
+ * holiday moves to the next working day (DY-03), so `lastOn` is null if that year's holidays are unknown.
  */
 export type FilingTimeliness = {lastOn: Day | null; late?: boolean}
 

@@ -28,7 +28,8 @@ const statusStepDefaults = {
   words: 'optional',
   files: 'optional',
   own: ['onDay', 'letter'],
-  // There is no real lower limit, because the event may have happened long before the complaint arrived.
+  // This date effectively means 'no earliest date'. The accused may have transferred, left or died long before the
+  // complaint arrived.
   earliest: () => '1957-01-01',
 } as const
 

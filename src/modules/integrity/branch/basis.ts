@@ -1,5 +1,5 @@
-// Determines the basis of the proceedings against one accused, and what that basis requires before an order can be
-// issued.
+// Determines what a disciplinary case against one accused rests on: an inquiry, a manifest offence, or an
+// anti-corruption body's finding. That basis decides which steps must precede a penalty order.
 import type {Day} from '#thai'
 import type {AntiCorruptionFindingSource, InquiryOpinion} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
@@ -75,10 +75,10 @@ export const awaitsFindingReview = (whose: ProceedingsView): boolean =>
   findLastStep(whose, 'finding-received', 'review-asked', 'review-answered')?.kind === 'review-asked'
 
 /**
- * Whether the investigation is complete and the governor must act, by referring the case to the sub-commission (อ.ก.พ.)
- * if a resolution is needed, or else by punishing or discharging. It is false after the referral, while ป.ป.ช. reviews
- * its finding, after a transfer to another authority, and if a minor inquiry found a serious offence, which needs its
- * own inquiry.
+ * Whether the investigation is complete and the case is waiting for the governor. The governor must then refer the case
+ * to the sub-commission (อ.ก.พ.) if its resolution is needed, or else punish or clear the accused. Returns false once
+ * the case is referred or transferred to another authority, and while ป.ป.ช. (NACC) reviews its finding. Also returns
+ * false if an inquiry into a minor offence found a serious one, which requires a new inquiry.
  */
 export function awaitsGovernorDecision(whose: ProceedingsView): boolean {
   const state = deriveProceedingsState(whose)
@@ -90,8 +90,8 @@ export function awaitsGovernorDecision(whose: ProceedingsView): boolean {
 }
 
 /**
- * Whether the inquiry committee found no offence and so never heard the accused. No one can be found guilty without a
- * chance to respond (DP-06).
+ * Whether the inquiry committee found no offence without ever hearing the accused. In that case the accused cannot be
+ * punished on this inquiry, because no one may be found guilty without a chance to respond (DP-06).
  */
 export const isClearedWithoutCharge = (whose: ProceedingsView): boolean =>
   findLastStep(whose, 'inquiry-ordered', 'heard', 'manifest', 'finding-received')?.kind === 'inquiry-ordered' &&

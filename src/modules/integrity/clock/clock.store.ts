@@ -27,8 +27,8 @@ const activeDocketsQuery = cachedQuery(
 
 /**
  * Lists the dockets that the user may read and that were not closed before `since`, with the user's permissions and
- * assignments in each. `changes` counts the docket's events and the office's rule parameters, so it increases whenever
- * the deadlines may have changed.
+ * assignments in each. `changes` is a counter for invalidating cached deadlines. It increases when the docket gets a
+ * new event or the office changes a rule parameter.
  */
 export const listActiveDockets = (db: Reader, ability: Ability, since: Day) =>
   activeDocketsQuery(db, {

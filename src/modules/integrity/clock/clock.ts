@@ -7,8 +7,8 @@ import {type DisciplineLaw, type DisciplineParameterName, isRuleBasedDeadline} f
 export const docketDeadlinesPath = '/integrity/clocks'
 
 /**
- * The parties that can be responsible for a deadline. `personDeadline` is the accused or someone filing a grievance, and
- * `other` is another body.
+ * The parties that can be responsible for meeting a deadline: the office, the inquiry committee, a `person` (the
+ * accused or someone filing a grievance), or an outside body (`other`).
  */
 export const deadlineOwners = ['office', 'committee', 'person', 'other'] as const
 export type DeadlineOwner = (typeof deadlineOwners)[number]
@@ -96,9 +96,9 @@ export type DocketDeadline = {
 export const isLimitInYears = (number: DisciplineParameterName | null): boolean => number?.endsWith('Years') ?? false
 
 /**
- * Overrides for starting a deadline. `lawOn` is the date whose law applies, if not the start date. `facts` adds to or
- * replaces the facts passed to the rule; a rule with several stages returns an earlier stage's due date if the later
- * stages have not begun.
+ * Overrides for calculating a deadline. `lawOn` selects the law in force on that date instead of on the start date.
+ * `facts` overrides the values passed to the compliance rule. This matters for a rule with several consecutive
+ * deadlines, which returns an earlier deadline if the dates of the later stages are empty.
  */
 type DeadlineOverrides = Partial<Pick<DocketDeadline, 'whose' | 'number' | 'count' | 'addedDays'>> & {
   lawOn?: Day | null

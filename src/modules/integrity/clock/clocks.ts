@@ -91,7 +91,9 @@ function inquiryDeadlines({whose, facts, start, today}: DeadlineContext): Docket
     facts: {inquiryOrderedOn},
   })
   if (!facts.serious || lawOn === null) return nacc
-  // Reporting a delay has its own deadline, so the inquiry's due date is calculated as if that report had been made.
+  // The rule also sets a deadline for reporting a delayed inquiry to a higher authority, which is listed separately
+  // below. Pretend that this report was made (`reportedUpOn`), so that the rule returns the deadline for finishing the
+  // inquiry.
   const inquiry = start('inquiry', begunOn, finishedOn, {
     lawOn,
     addedDays: facts.inquiryExtendedDays,
@@ -174,7 +176,10 @@ function suspensionAndLeavingDeadlines({dossier, whose, facts, start, law}: Dead
   ]
 }
 
-/** Returns the deadline for reporting the decision upwards. A report to the wrong body does not meet it. */
+/**
+ * Returns the deadline for reporting a disciplinary decision to the higher authority. A report sent to the wrong
+ * authority does not meet the deadline.
+ */
 function decisionDeadlines({facts, start}: DeadlineContext): DocketDeadline[] {
   const isRight =
     (facts.decisionReportedTo === 'ocsc') === (facts.accusedOfSeveralMinistries || facts.onMinistryResolution)

@@ -99,7 +99,8 @@ export async function docketDeadlineTasks(deps: Deps, caller: Caller): Promise<T
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
   const tasks = buildDocketTasks(all, today)
   const named = new Set(tasks.map(({href}) => href))
-  // A count task lists items and notifies only if some of its dockets have no task of their own.
+  // Builds a summary task that shows a count of dockets. If each of those dockets already has its own task, the summary
+  // neither lists them nor triggers a notification.
   const waiting = (key: string, some: {docket: ActiveDocket}[], href: string, tone: TaskTone) => {
     const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
     const items = some.map(({docket: {id, reference}}) => ({

@@ -56,7 +56,8 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
 }
 
 /**
- * Stores the uploads whose metadata was not removed with the complainant's sealed files.
+ * Sets aside the uploads whose metadata could not be removed. They are stored encrypted among the complainant's
+ * confidential files.
  * @returns the remaining uploads, which may be attached to the docket
  */
 export async function sealComplainantUploads(
@@ -70,8 +71,8 @@ export async function sealComplainantUploads(
 }
 
 /**
- * Lists who can be named custodian of the complainant's identity: anyone assigned to the docket except `namedBy`, the
- * case manager who is notified of each unsealing.
+ * Lists the people who can be appointed custodian, the person allowed to view the complainant's encrypted identity.
+ * Anyone assigned to the docket qualifies except `namedBy`, the appointing case manager, who oversees each viewing.
  */
 export const listCustodianCandidates = ({duties}: Dossier, namedBy: string | null) => [
   ...new Map(
@@ -94,8 +95,9 @@ export async function nameCustodian(tx: Tx, docketId: string, accountId: string)
 type UserContext = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
 
 /**
- * Checks that the user may unseal the complainant, and returns whether as custodian or as case manager (`isKeeper`).
- * Only the custodian may open the sealed files.
+ * Checks that the user may view the complainant's encrypted identity. Returns whether the user is the appointed
+ * custodian of that identity (`isCustodian`) or the case manager (`isKeeper`). Only the custodian may also open the
+ * complainant's confidential files.
  * @throws Refusal forbidden
  */
 export async function requireUnsealPermission({db, actor, ability}: UserContext, docketId: string) {
@@ -107,7 +109,8 @@ export async function requireUnsealPermission({db, actor, ability}: UserContext,
 }
 
 /**
- * Asserts that the user is the custodian or case manager and has recently unsealed the complainant.
+ * Asserts that the user is the custodian or case manager, and recently gave a reason to view the complainant's
+ * identity.
  * @throws Refusal forbidden
  */
 export async function assertRecentlyUnsealed(
@@ -126,12 +129,16 @@ export async function assertRecentlyUnsealed(
 export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
   const {accountId, isKeeper} = await requireUnsealPermission(tx, docketId)
-  // The case manager's own unsealing counts as already acknowledged.
+  // The case manager must acknowledge each viewing of the complainant's identity. A viewing by the case manager is
+  // acknowledged automatically.
   const notedByName = isKeeper ? tx.actor.name : null
   await unsealings.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 
-/** Acknowledges the unsealings that the case manager has seen, up to and including `latestId`. */
+/**
+ * Records that the case manager has reviewed the log of who viewed the complainant's identity, up to and including the
+ * entry `latestId`.
+ */
 export async function acknowledgeUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'assign')).docket
   for (const row of await listUnsealings(tx.db, docketId))

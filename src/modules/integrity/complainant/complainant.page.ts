@@ -67,7 +67,8 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
 }
 
 /**
- * Builds the page of unsealed complainants. Each person appears once, even if they sent the complaint several times.
+ * Builds the page that shows the decrypted identities of a docket's complainants. A person who sent the complaint
+ * several times appears once.
  */
 export async function unsealedComplainantPage(
   {db, keys}: Deps,

@@ -55,7 +55,7 @@ export async function findDocketIdByLetterHash(
 export const findCustodian = (db: Reader, docketId: string) =>
   db.selectFrom('custodian').selectAll().where('docketId', '=', docketId).executeTakeFirst()
 
-/** Lists the times that a docket's complainant was unsealed, newest first. */
+/** Lists the log entries of users viewing the identity of a docket's complainant, newest first. */
 export const listUnsealings = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
@@ -69,11 +69,15 @@ const unacknowledgedQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition
     .groupBy(['docket.id', 'docket.reference']),
 )
 
-/** Lists a task for the case manager for each docket with unsealings that have not been acknowledged. */
+/**
+ * Lists a task for each docket in which someone viewed the complainant's identity and the case manager has not yet
+ * acknowledged that viewing.
+ */
 export async function unsealingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const rows = await unacknowledgedQuery(db, {rows: docketAccessCondition(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
-    // The label includes the reference, because notifications distinguish count tasks by their values.
+    // Include the docket's reference in the label's values. Notifications identify this type of task by those values,
+    // and would otherwise treat the tasks of different dockets as one.
     label: {key: 'complainant.tile', values: {reference}},
     about: {key: 'deadline.about', values: {reference}},
     count: Number(times),

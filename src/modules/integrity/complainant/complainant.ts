@@ -43,8 +43,8 @@ export const complainantIdentityFields = ['name', 'address', 'phone', 'email', '
 export type ComplainantIdentity = Record<(typeof complainantIdentityFields)[number], string | null>
 
 /**
- * The number of minutes after an unsealing during which the custodian can download sealed files and replace a receipt
- * code.
+ * After the custodian gives a reason to view a complainant's identity, the number of minutes in which the custodian can
+ * download the complainant's confidential files and replace a receipt code.
  */
 export const unsealWindowMinutes = 15
 

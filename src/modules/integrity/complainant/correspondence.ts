@@ -74,8 +74,8 @@ export const complainantNotifiedStep = defineStepKind({
       required: {วันที่รับเรื่อง: formatDocketDocumentDate(at.docket.receivedOn), ข้อความที่แจ้ง: linesToBlocks(text)},
     }),
   }),
-  // A premature result raises an alert: the complainant would stop asking, which would let a case manager bury the
-  // case.
+  // Raise an alert if the complainant is notified of a result before the case has been decided. The complainant would
+  // stop following up, so a case manager could then quietly drop the case.
   async done(tx, at, {details}) {
     if (details.what === 'result' && !hasResult(at.docket.state))
       await raiseDocketAlert(tx, at, {key: 'dockets.alert.earlyResult'})

@@ -66,7 +66,8 @@ export function validateComplaintEntry(input: Partial<ComplaintEntryInput>, toda
   const {channel, receivedOn, centreOn} = input
   const needed = requiredFieldsByChannel[channel ?? ''] ?? []
   const unasked: (keyof ComplaintEntryInput)[] = !channel || channel === 'damrongtham' ? [] : ['centreOn', 'handedBy']
-  // The sender is visible in the docket, so it is rejected for channels where it would be the complainant.
+  // Reject `sender` for channels through which people complain directly. The sender would then be the complainant,
+  // whose identity is confidential, and everyone who reads the docket can see this field.
   if (channel && needed.length === 0) unasked.push('sender')
   return [
     ...validateAnonymityChoice(input),

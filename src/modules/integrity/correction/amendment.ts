@@ -39,8 +39,8 @@ const collectTexts = (part: unknown): string[] =>
   typeof part === 'object' ? Object.values(part ?? {}).flatMap(collectTexts) : [cleanText(String(part))]
 
 /**
- * Whether a step of type `kind` can be the target of the amending or revoking step `by`. A wrong amendment must be
- * revoked instead of amended.
+ * Whether the document of a step of type `kind` can be amended or revoked. `by` names the step type that would do so.
+ * Only signed documents qualify. A revocation can be neither amended nor revoked, and an amendment can only be revoked.
  */
 export const canAmendStepKind = (by: string, kind: StepKind | undefined): boolean =>
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by

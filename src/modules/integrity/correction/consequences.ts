@@ -12,8 +12,8 @@ import {deriveProceedingsState} from '../docket/state.ts'
 import {loadDisciplineLaw} from '../law.ts'
 
 /**
- * Creates the `follows` option of a docket form, which lists the docket's states, step dates and deadlines, and the
- * accused's personnel status.
+ * Creates the function that previews the effects of correcting a docket (a form's `follows` option). The function lists
+ * the docket's statuses, step dates and deadlines, and each accused's employment status.
  */
 export const docketConsequences =
   (deps: Deps) =>

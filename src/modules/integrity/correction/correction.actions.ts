@@ -50,7 +50,10 @@ export const buildStepCorrectionContext = <A extends DocketStepContext>(now: A, 
   isCorrection: true,
 })
 
-/** Returns a step's version number, by counting the copies that earlier corrections left at its position. */
+/**
+ * Returns the version number of a docket step. Each correction saves a copy of the old step with the state 'corrected'
+ * and the same `place`, so the version is the number of those copies plus one.
+ */
 export const loadStepVersion = async (db: Reader, {docketId, place}: DocketStepTable): Promise<number> =>
   1 + (await listDocketStepRows(db, docketId)).filter((row) => row.state === 'corrected' && row.place === place).length
 
@@ -96,7 +99,8 @@ export async function correctStep(
   await docketSteps.add(tx, copy, 'step-withdrawn', {unitId})
   await docketSteps.change(tx, row, {...(await buildStepColumns(tx, at, step)), accusedId}, 'step-corrected', {unitId})
   if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
-  // The accused can read an edition's reason, so a fixed text is used instead of the officer's reason.
+  // Archive the corrected document with the fixed reason 'recorded incorrectly'. The officer's own reason is not used,
+  // because the accused can read the reason on an archived version.
   if (step.paper)
     await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
 
@@ -105,12 +109,14 @@ export async function correctStep(
   await attachUploads(tx, step.uploads, {...record, subject: docketStepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === getStepPaperSigner(row)
   const power = at.fromPaper && (await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id))
-  // Record the paper entry again, because a second person's verification or alert covered the step's old content.
+  // Replace the record that this step was signed on paper. Any verification by a second person, and any alert, applied
+  // to the old content and must be repeated for the corrected step.
   if (
     power &&
     (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)
   ) {
-    // The new paper entry stores these scans again.
+    // Delete the existing scans, because `markFromPaper` below stores them again with the new record of the paper
+    // signature.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
     await markFromPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
@@ -167,7 +173,8 @@ function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected:
 }
 
 /**
- * The unsigned step types on which a case depends. Withdrawing one raises an alert, as withdrawing a signed step does.
+ * The types of step that have no signed document but are essential to a case. Withdrawing such a step raises an alert,
+ * just like withdrawing a signed step.
  */
 const incriminatingStepKinds: DocketStep['kind'][] = [
   'finding-received',
@@ -200,8 +207,9 @@ export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: r
 type Retraction = {state: 'withdrawn' | 'revoked'; reason: string}
 
 /**
- * Marks steps as withdrawn or revoked, reverts their effects and recalculates the docket. The steps remain in the
- * docket. A revoked document was really issued, so it keeps its number and paper entry.
+ * Marks docket steps as withdrawn (entered by mistake) or revoked, reverts their effects and recalculates the docket.
+ * The steps are not deleted. A revoked document was really issued, so it keeps its number and any record that it was
+ * signed on paper.
  */
 export async function retractDocketSteps(
   tx: Tx,

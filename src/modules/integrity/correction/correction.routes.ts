@@ -111,7 +111,8 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
           }),
     async run(tx, {row, docket}, input) {
       await lockDocket(tx, row.docketId)
-      // Attach the signed original to the edition that was signed first. The numbered edition then inherits it.
+      // Attach the scan of the signed original before recording the number. Numbering archives a new version of the
+      // document, which inherits the scan from the version that was signed.
       await attachSignedOriginal(
         tx,
         deps,

@@ -21,8 +21,9 @@ export const canWithdrawDocketStep = ({
   state === 'done' && decisionId === null && kind !== 'revoked' && Boolean(findDocketStepKind(kind)?.by)
 
 /**
- * Whether a step can be corrected. Text that did not come from a step's form, such as the complainant's own message,
- * cannot. A joining must be withdrawn and redone.
+ * Whether a docket step can be corrected. A note or message that was not entered through the step's form, such as one
+ * sent by the complainant, cannot be corrected. Nor can a step that joins two dockets, which must be withdrawn and
+ * recorded again.
  */
 export const canCorrectDocketStep = (row: DocketStepTable): boolean =>
   canWithdrawDocketStep(row) && row.kind !== 'joined' && (row.typed !== null || !['note', 'added'].includes(row.kind))
@@ -63,8 +64,9 @@ function hasValidReferences({steps}: Dossier, {details}: DocketStep): boolean {
 }
 
 /**
- * Whether a change to the docket invalidates a step. That includes a record of service that would now point to an
- * earlier document, which the accused could then read without having been served.
+ * Whether a change to the docket invalidates a step. For example, a step may record that a document was served on the
+ * accused. If that document is withdrawn, the step would refer to an earlier document, and wrongly let the accused read
+ * it.
  */
 const becomesInvalid = (before: Dossier, after: Dossier, step: DocketStep): boolean =>
   [wasStepPossible, hasValidReferences].some((holds) => holds(before, step) && !holds(after, step)) ||

@@ -59,8 +59,8 @@ async function emptySteps({db}: Tx, steps: readonly DocketStepTable[]): Promise<
 }
 
 /**
- * Deletes the dockets' access bars, except those that still protect retained orders or committee records. These lose
- * their name and reason.
+ * Deletes the entries that bar people from these dockets. A bar is kept if it still hides a retained order or a
+ * committee record from that person, but the person's name and the reason are erased from it.
  */
 async function emptyBars({db}: Tx, ids: string[], steps: readonly DocketStepTable[]): Promise<void> {
   const outlived = steps.filter(
@@ -133,9 +133,9 @@ export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
 }
 
 /**
- * Selects the dockets that the user manages and may list for disposal. A docket is excluded if it bars anyone who can
- * or soon will see disposal lists, legal holds or public statistics. Otherwise that person might approve its
- * destruction, or detect it in the figures.
+ * Selects the dockets that the user manages and may propose for destruction. A docket is excluded if someone barred
+ * from it, such as the accused, has or will soon have access to disposal lists, legal holds or public statistics. That
+ * person might otherwise approve destroying their own case, or learn of it from a change in the figures.
  */
 function selectDisposableDockets(db: Reader, ability: Ability, today: Day) {
   const granted = db
@@ -240,8 +240,9 @@ export const disposableDockets: Disposable = {
 }
 
 /**
- * Finds a destroyed docket by role alone, ignoring access bars. A dead link on a disposal list would reveal to a barred
- * user that the docket concerned them.
+ * Finds a destroyed docket for any user whose role allows it, even a user who is barred from the docket. Disposal lists
+ * link to destroyed dockets. If one link failed only for a barred user, that user could deduce that the docket was
+ * about them.
  */
 export const findDestroyedDocket = (db: Reader, ability: Ability, id: string) =>
   db

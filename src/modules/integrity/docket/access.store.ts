@@ -63,8 +63,8 @@ function directAccessCondition(ability: Ability, action: DocketAction, scope: Sc
 }
 
 /**
- * Adds to the access condition that a joined docket requires read access to its leading docket, whose existence it
- * would reveal.
+ * Builds the access condition with one extra requirement: if a docket was joined to a main docket, the user must also
+ * be allowed to read the main docket. The joined docket would otherwise reveal that the main docket exists.
  */
 function joinedAccessCondition(ability: Ability, action: DocketAction, few: boolean): SqlCondition {
   const earlier = condition`select 1 from docket as earlier where earlier.id = docket.joined_to_id`

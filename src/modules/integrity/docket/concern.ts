@@ -9,8 +9,8 @@ import type {Dossier} from './dossier.ts'
 import type {DocketBarTable, PersonReference} from './tables.ts'
 
 /**
- * An office holder who could receive dockets or their documents. `holds` is empty for someone who only acts for another
- * or has yet to take office.
+ * A senior official who could receive dockets or their documents. `holds` lists the positions that the official
+ * currently occupies. It is empty for someone who only acts for another official or has not yet taken office.
  */
 export type DocketOfficeHolder = PersonReference & {
   holds: CaseManagerRole[]
@@ -55,8 +55,9 @@ export function mentionsFullName(written: string, person: {name: string}): boole
 }
 
 /**
- * Creates a test for whether the complaint mentions a person. A name counts anywhere in the complainant's text, but a
- * position only in `against`. Other steps are ignored, because they routinely name the docket's staff.
+ * Returns a function that tests whether a complaint mentions a person. The person's name may appear anywhere in the
+ * complainant's text, but a job title counts only in `against`, the field that says who is accused. Text written by
+ * staff is not searched, because it routinely names the people working on the docket.
  */
 function createMentionTest({
   docket,
@@ -96,8 +97,9 @@ export const collectOfficialIds = (people: readonly {officialId: string | null}[
 ]
 
 /**
- * Returns why each person must be barred from the docket, or null. `relatives` come from the personnel files of these
- * people and the accused. A reason whose bar was lifted is not reported again.
+ * Returns, for each person, the reason to bar them from the docket, or null. `relatives` come from the personnel files
+ * of these people and of the accused. If a person's bar was deliberately lifted, the same reason is not returned for
+ * that person again.
  */
 export function determineBarReasons(
   dossier: Dossier,

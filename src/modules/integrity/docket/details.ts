@@ -61,8 +61,8 @@ export const grievanceCauses = ['below', 'governor', 'director-general', 'highes
 /** The details of each type of step, keyed by step name. Amounts are in satang. */
 export type DocketStepDetails = {
   /**
-   * `admits` is the ID of an event that put a committee member's account in doubt. The note confirms that the member
-   * still controls the account.
+   * A case diary note. `admits` is set if the note confirms that a committee member still controls their own account.
+   * It holds the ID of the audit event which suggested that someone else might control that account.
    */
   note: {admits?: string}
   /** `sha256` is the hash of a file's original content. The `file` table stores the hash of its encrypted form. */
@@ -116,7 +116,10 @@ export type DocketStepDetails = {
     fewest?: number
     /** The accusation as worded in the order, which the accused may read. */
     matter?: string
-    /** The officer confirmed the comparison of rank between positions of different types. */
+    /**
+     * Set if the officer confirmed that the committee's chair does not rank below the accused. Confirmation is needed
+     * when their positions are of different types.
+     */
     rankConfirmed?: boolean
     /** The order was signed on paper, and is recorded even if the committee is wrongly composed. */
     asSigned?: true
@@ -161,7 +164,10 @@ export type DocketStepDetails = {
    * it is put on no agenda.
    */
   'sent-to-committee': {to: Subcommittee; decidedOutside?: true}
-  /** `late` means that the docket had already moved on, so the answer does not change its state. */
+  /**
+   * The sub-commission's answer to a referred case. `late` means that the docket was no longer waiting for this answer,
+   * so the answer does not change the docket's status.
+   */
   'committee-answered': {
     sentStepId: string
     outcome: 'carried' | 'lost' | 'noted' | 'withdrawn' | 'refused'
@@ -209,7 +215,10 @@ export type DocketStepDetails = {
   'payer-told': {to: string}
   'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: PersonnelFileEffect}
   'reported-up': {to: SupervisoryBody}
-  /** If `changes` is set without a `penalty`, the existing penalty is cancelled. */
+  /**
+   * A higher authority's response to a reported decision. `changes` means that it overrides the decision: `penalty` is
+   * then the new penalty, and without one the existing penalty is cancelled.
+   */
   'superior-answered': {changes: boolean; penalty?: Penalty | null; anew?: boolean}
   appealed: {lastOn?: Day | null; late?: boolean}
   'appeal-extended': NoDetails

@@ -16,7 +16,10 @@ export const docketForms = (router: Routes, deps: Deps, messages: string) =>
     back: ({docket}) => docketPath(docket.id),
   })
 
-/** Whether the user can still read the docket. A form whose change may bar its own user returns this from `run`. */
+/**
+ * Whether the user can still read the docket after a change. Some changes, such as a recusal, remove the access of the
+ * user who makes them. Their forms return this value from `run` to decide where to redirect.
+ */
 export const canStillReadDocket = async (tx: Tx, id: string): Promise<boolean> =>
   Boolean(await findReadableDocket(tx.db, tx.ability, id))
 

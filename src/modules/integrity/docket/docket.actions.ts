@@ -20,8 +20,8 @@ export type NewDocket = Omit<
 export type NewAccused = Pick<OfficialPositionSummary, 'name'> & Partial<OfficialPositionSummary>
 
 /**
- * Creates a docket and immediately bars everyone whom it concerns. The caller must check permission first. `named`
- * lists the offices that the sender says it concerns.
+ * Creates a docket and immediately denies access to everyone whom the complaint concerns. `named` lists the positions,
+ * such as governor, that the complainant says are involved. The caller must check permission first.
  */
 export async function createDocket(
   tx: Tx,

@@ -35,8 +35,9 @@ export const docketSteps = withEvents('docketStep', {
 type Source = Pick<Deps, 'db' | 'clock'>
 
 /**
- * Whether a docket, or the docket it was joined to, concerns a person. Access bars exist only for office holders and
- * assigned staff, so anyone else must be checked before learning of the docket.
+ * Whether a docket, or the docket to which it was joined, concerns a person, for example as an accused or a relative.
+ * Access bars are stored only for senior officials and assigned staff. Call this before revealing the docket's
+ * existence to anyone else.
  */
 async function concernsPerson(deps: Source, person: PersonIdentity, id: string): Promise<boolean> {
   const {db, clock} = deps
@@ -56,8 +57,9 @@ async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean
 }
 
 /**
- * Whether the user must be kept from knowing of a docket. Auditors are checked directly, because they see the dates of
- * confidential records but hold no office that would get them a bar.
+ * Whether the docket's existence must be hidden from the user. Stored access bars decide this for most users. Auditors
+ * get no stored bar but can see the dates of confidential records, so the function also checks whether the docket
+ * concerns the auditor.
  */
 async function isBarred(deps: Source, ability: Ability, id: string): Promise<boolean> {
   const {db, clock} = deps
@@ -67,7 +69,8 @@ async function isBarred(deps: Source, ability: Ability, id: string): Promise<boo
     .select(['id as accountId', 'officialId', 'name'])
     .where('id', 'in', selectRoleHolders(db, ['auditor'], clock.today()))
     .execute()
-  // Identify the user as the account whose access bars apply to this ability.
+  // Only the user's permissions are available here, without an account ID. Find out which auditor the user is by
+  // testing `heed`, a permission that users have only on their own access bars.
   const reader = auditors.find(({accountId}) => can(ability, 'heed', 'DocketBar', {accountId, liftedReason: null}))
   return reader !== undefined && concernsPerson(deps, reader, id)
 }

@@ -5,7 +5,7 @@ import {type Day, fiscalYearOf} from '#thai'
 export const docketSubject = 'Docket'
 export const docketStepSubject = 'DocketStep'
 
-/** Names a docket as the record in whose history an event is shown. */
+/** Builds the record reference that makes an audit event appear in this docket's history. */
 export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: docketSubject,
   subjectId: id,
@@ -50,7 +50,8 @@ export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'g
 export const fallbackCaseManagerRole = 'chief-auditor'
 
 /**
- * The offices that can be a docket's case manager. A docket goes to the first office whose holder it does not concern.
+ * The roles that can manage a docket, in order of preference. A docket is given to the first role held by someone whom
+ * the complaint does not concern.
  */
 export const caseManagerRoles = [...lineOfCommand, fallbackCaseManagerRole] as const
 export type CaseManagerRole = (typeof caseManagerRoles)[number]

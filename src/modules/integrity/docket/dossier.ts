@@ -12,7 +12,10 @@ export type DocketStep<K extends DocketStepName = DocketStepName> = {
   }
 }[K]
 
-/** A docket with all that belongs to it. `steps` are those that were done, in order; `proposed` wait for a signature. */
+/**
+ * A docket with its accused, steps, staff assignments (`duties`) and access bars. `steps` holds the completed
+ * procedural steps in order, and `proposed` holds those awaiting a signature.
+ */
 export type Dossier = {
   docket: DocketTable
   accused: AccusedTable[]

@@ -10,8 +10,8 @@ import {caseManagerRoles} from './docket.ts'
 const signingOffices = approverOffices.filter((office) => office !== 'unit-head')
 
 /**
- * Lists the accounts whose role or mandate starts after `day`. They are barred in advance, because it takes effect at
- * midnight without any event.
+ * Lists the accounts whose role or mandate starts after `day`. These users must be barred in advance from dockets that
+ * concern them. Their access begins at midnight, with no event that could trigger a check.
  */
 const listFutureOfficeHolders = (db: Reader, day: Day) =>
   db
@@ -37,8 +37,8 @@ export async function listOfficeHolderAccounts(db: Reader, day: Day): Promise<Do
     .where('id', 'in', ids)
     .where('closedAt', 'is', null)
     .execute()
-  // A role from the initial setup that no one has verified may belong to a test account, so it does not make a case
-  // manager.
+  // Ignore a role that was granted during initial setup and has not been verified. The account may be a test account,
+  // and must not become a docket's case manager.
   const hasFirstOverseer = deskHolders.some(({role}) => initialOverseerRoles.includes(role))
   const unchecked = hasFirstOverseer ? await listAccountsWithUncheckedRole(db) : []
   return accounts.map((account) => {

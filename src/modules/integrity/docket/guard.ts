@@ -41,8 +41,9 @@ const firstDesk = (free: readonly DocketOfficeHolder[]) =>
   caseManagerRoles.find((desk) => free.some(({roles}) => roles.includes(desk)))
 
 /**
- * Chooses the case manager's role among the unbarred office holders. Accounts that have never signed in do not keep a
- * docket from the fallback case manager.
+ * Chooses the role that will manage a docket, from the officials who are not barred from it. If the chief auditor (the
+ * fallback) is the only candidate who has ever signed in, the chief auditor is chosen, so that the docket does not go
+ * unread.
  */
 export function chooseCaseManagerRole(free: readonly DocketOfficeHolder[]): CaseManagerRole | null {
   const inUse = free.filter(({lastSignInAt}) => lastSignInAt)

@@ -35,8 +35,9 @@ export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: st
 }
 
 /**
- * Raises an alert for each office holder who is newly barred. Call it after any change by staff that may add bars. A
- * bar also hides the docket's alerts, so the last reviewer cannot be barred manually, or while something awaits review.
+ * Raises an alert for each senior official who has just been barred from a docket. Call it after any change by staff
+ * that may add bars. A barred person cannot see the docket's alerts either. Barring the last person who can review
+ * those alerts is therefore rejected if it is done by hand, or if something still awaits review.
  * @throws Refusal conflict
  */
 export async function alertNewBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {

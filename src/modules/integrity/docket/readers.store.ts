@@ -14,7 +14,8 @@ const filterByRole = (watchers: DocketOfficeHolder[], desk: CaseManagerRole | nu
 const hasAnySignedIn = (readers: DocketOfficeHolder[]) => readers.some(({lastSignInAt}) => lastSignInAt)
 
 /**
- * Returns the case managers who would receive a new complaint, and those who would receive a complaint against them.
+ * Returns two groups: the case managers who would receive a new complaint, and the next in line, who would receive it
+ * if it accused the first group.
  */
 function nextReaders(watchers: DocketOfficeHolder[]): [first: DocketOfficeHolder[], second: DocketOfficeHolder[]] {
   const first = filterByRole(watchers, chooseCaseManagerRole(watchers))

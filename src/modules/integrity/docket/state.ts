@@ -88,7 +88,8 @@ export const isUndecidedCase = (state: DocketState): boolean =>
 function canChangeState(state: DocketState, {kind, accusedId}: DocketStep): boolean {
   if (kind === 'screened')
     return isAwaitingScreening(state) || state === 'to-send-on' || state === 'closed-no-accusation'
-  // An appeal may be filed before the decision is reported upwards, and the report must not move the state back.
+  // 'reported-up' records that the decision was reported to the higher authority. If the accused has already appealed,
+  // recording that report must not move the status back from 'appealed'.
   if (kind === 'reported-up') return stateIndex(state) <= stateIndex('reported-up')
   return !isFinalDocketState(state) || accusedId !== null
 }

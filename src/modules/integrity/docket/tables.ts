@@ -18,7 +18,10 @@ type Recorded = {id: string; recordedAt: string; recordedByName: string}
 export type DocketTable = Recorded & {
   /** The ID of the province. */
   unitId: string
-  /** A random reference. Sequential numbers would reveal a hidden docket as a gap. */
+  /**
+   * The docket's case number, which is random. With sequential numbers, a user could infer a hidden docket from a gap
+   * in the list.
+   */
   reference: string
   kind: 'complaint' | 'grievance'
   channel: ComplaintChannel

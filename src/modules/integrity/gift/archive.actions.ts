@@ -17,8 +17,8 @@ import {isGiftReportIssued} from './stage.ts'
 type ArchiveOptions = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
 
 /**
- * Returns the number and date of an edition. Without an edition, a report recorded from paper uses the number from its
- * paper entry.
+ * Returns the document number and date of an archived version of a gift report. If no version is archived and the
+ * report was submitted on paper, the number written on that paper is used.
  */
 async function findEditionNumber({db}: Tx, id: string, editionId: string | undefined) {
   if (editionId) {

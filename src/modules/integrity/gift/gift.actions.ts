@@ -183,8 +183,8 @@ export async function withdrawGift(tx: Tx, id: string, {version, reason}: GiftRe
 }
 
 /**
- * Lists a gift report's attachments, excluding the scans of a report on paper, which are corrected through its paper
- * entry.
+ * Lists a gift report's attachments. If the report was signed on paper and entered later, the scans of that paper are
+ * excluded, because a separate form corrects them.
  */
 export async function listGiftAttachments(db: Reader, id: string) {
   const entries = await listPaperEntries(db, {subject: giftSubject, id})
@@ -325,7 +325,10 @@ export const giftReportPaperAct: PaperAct = {
   },
 }
 
-/** A ruling on a gift, recorded from paper. No one in the province may rule on the governor's own gift. */
+/**
+ * Handles a ruling on a gift that was signed on paper and entered later. No one in the province may rule on a gift that
+ * the governor received.
+ */
 export const giftRulingPaperAct: PaperAct = {
   label: 'gift.field.ruling',
   subject: giftSubject,

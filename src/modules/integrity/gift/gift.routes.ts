@@ -166,8 +166,9 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Lists how a gift may be disposed of. A gift that was ordered returned but cannot be returned goes to the agency
- * (GF-04). A gift ordered to the agency must go there.
+ * Lists what the recipient may do with a gift after the ruling. If the ruling was to return the gift and that is
+ * impossible, it may be handed to the recipient's agency instead (GF-04). If the ruling was to hand it to the agency,
+ * there is no alternative.
  */
 const listAllowedSettlements = ({ruling}: GiftTable): GiftOutcome[] =>
   ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
@@ -184,7 +185,9 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
     }),
   })
-  /** The rulings that are possible, and why the others are not. */
+  /**
+   * Returns the rulings that may be made on this gift, and the message that explains why other rulings are unavailable.
+   */
   async function rulings(gift: GiftTable) {
     const law = await loadGiftLaw(deps, db)
     const why = gift.outcome ? 'gift.problem.settled' : canKeepGift(gift, law) ? null : 'gift.problem.notCustomary'

@@ -7,7 +7,7 @@ import {proposerActions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
-/** The name under which the wording editor knows the report of a gift. */
+/** The key that identifies the gift report in the editor for document wording. */
 export const giftReportName = 'gift-report'
 export const giftsPath = '/integrity/gifts'
 export const giftFromPaperPath = (officialId: string): string => `${giftsPath}/officials/${officialId}/from-paper`
@@ -67,8 +67,8 @@ const isOfficial = ({officialId, grants}: Actor): boolean =>
 
 /**
  * The permissions on gift reports and policies. A report is visible to its reporter, HR, and the governor or acting
- * governor, but not under a delegation. HR records rulings made on paper. No one may rule on their own gift or record a
- * ruling on it.
+ * governor. Someone with only delegated authority from the governor cannot see it. HR enters rulings that were signed
+ * on paper. No one may make or enter a ruling on their own gift.
  */
 export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces, mandates}) => {
   if (actor.kind !== 'account' || !isOfficial(actor)) return

@@ -6,8 +6,8 @@ import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
 
 /**
- * Finds the form that resolves a compliance result about a gift: the next step that the user may record, or the form
- * that corrects a late step.
+ * Finds the form on which a user can fix a gift report's breach of a compliance rule. The form either records the
+ * outstanding action or corrects the date of an action recorded as late.
  */
 export async function findGiftResolvingForm(
   id: string,

@@ -57,7 +57,8 @@ export const giftsRuleSubject: RuleSubject = {
         fromRelative: gift.giverIs === 'relative',
         byFamily: gift.receiver !== null,
         receivedOn: giftReportingStartDate(gift),
-        // An incomplete report counts from the date on which it was completed.
+        // If the report lacked required details, the reporting deadline is checked against the date on which they were
+        // supplied.
         reportedOn: gift.completedOn ?? gift.reportedOn,
         itemsMissing: isGiftReportIncomplete(gift) ? missingParticulars(gift) : [],
         returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,

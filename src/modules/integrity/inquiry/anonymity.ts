@@ -1,6 +1,6 @@
 // Checks that a document for the accused does not identify the complainant or a witness. The text is never compared
-// with the sealed complainant, because a rejection would confirm a guessed name. Instead, the user must confirm every
-// other name in the same way.
+// with the complainant's encrypted name, because an officer could then try names until one was rejected. Instead, for
+// any unrecognised name in the text, the officer must confirm that it is not the complainant's or a witness's.
 import type {Problem} from '#lib'
 import {cleanText, nameWithoutTitle, searchText} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'

@@ -77,8 +77,8 @@ type MemberNamesInput = {
 }
 
 /**
- * Resolves the entered names to committee members. Existing members (`before`) keep their keys. A rejected name still
- * fills its seat, so that it causes no follow-on errors.
+ * Resolves the entered names to committee members. Existing members (`before`) keep their keys. An invalid name is
+ * reported but still counted as a member, so that the user does not also get an error about a missing member.
  */
 export async function resolveEnteredMembers(
   at: DocketStepContext,

@@ -156,7 +156,10 @@ const fieldOfFault: Record<InquiryCompositionFault, string> = {
   'chair-below': 'chair',
 }
 
-/** An order from paper can be recorded with these faults, because the rule on composition reports them. */
+/**
+ * The faults in a committee's composition that do not block entering an order already signed on paper. The order is
+ * recorded as signed, and a compliance rule reports the faults.
+ */
 const faultsAllowedOnPaper: InquiryCompositionFault[] = ['too-few', 'none-qualified']
 
 type Composition = {
@@ -206,7 +209,8 @@ async function validateComposition(
 
 /**
  * Lists the accused whom a new inquiry order can cover. `needed` is true if the case against that accused cannot
- * proceed without a committee. Anyone already before a committee is included for its successor.
+ * proceed without a committee. An accused who is already under inquiry is included too, because a new committee may
+ * replace the current one.
  */
 function listInquiryCandidates(now: DocketSnapshot): {who: AccusedTable; needed: boolean; serious: boolean}[] {
   const before = findActiveInquiryCommittee(now)?.accused ?? []

@@ -49,7 +49,10 @@ export const chairInformedStep = defineStepKind({
 const latestOrder = (committee: InquiryCommittee) =>
   filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').at(-1) as DocketStep
 
-/** Finds the step in which `order`, or a later order, was served on the accused `who`. */
+/**
+ * Finds the docket step which records that the accused `who` was formally given the committee's appointment order,
+ * either `order` or a later one.
+ */
 export const findOrderService = (
   committee: InquiryCommittee,
   who: AccusedTable | null,

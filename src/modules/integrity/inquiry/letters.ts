@@ -100,8 +100,8 @@ export const timeExtendedStep = defineStepKind({
 })
 
 /**
- * Returns the latest inquiry if it concerns a serious offence and no letter of this `kind` has been recorded for it.
- * The letter is still required after the case is closed.
+ * Returns the latest inquiry if it concerns a serious offence and the letter `kind` has not been recorded for it. That
+ * letter either reports a delay or notifies the NACC, and is required even after the case is closed.
  */
 function findUnreportedInquiry(now: DocketSnapshot, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
   const inquiry =

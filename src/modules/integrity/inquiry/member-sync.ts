@@ -74,8 +74,8 @@ async function removeIneligibleMembers(tx: Tx, from: DocketStepContext): Promise
     ...listActiveInvestigators(at),
     ...(findActiveInquiryCommittee(at)?.members ?? []),
   ])) {
-    // A member is not removed automatically for being named in the complaint, because a complainant can name anyone.
-    // The officer either lifts the exclusion or removes the member.
+    // Someone named in the complaint is barred from the docket, but is not removed from the committee automatically,
+    // because a complainant can name anyone. The case officer must either lift the bar or remove the member.
     if (why !== 'named')
       at = await recordMemberRemoval(tx, at, member, {why: why === 'left' ? why : 'kin', objectionStepId: null})
   }
@@ -102,8 +102,9 @@ export async function recuseInquiryMember(
 }
 
 /**
- * Withdraws the removal that was recorded for a lapsed objection, once a decision shows that the objection was decided
- * in time. The member's other exclusions remain.
+ * Reverses the automatic removal of a committee member. A member is removed when the accused's objection to that member
+ * is not decided by its deadline. Call this when a decision entered later shows that the deadline was met. Bars on the
+ * member for other reasons remain.
  */
 export async function undoObjectionLapse(
   tx: Tx,
@@ -172,8 +173,8 @@ export async function syncInquiryMembers(
 }
 
 /**
- * The nightly job that synchronises the members of all open inquiries. It runs every night and reports no progress or
- * count, because the administrator can read jobs.
+ * The nightly job that updates the members of all open inquiries. System administrators can see job results but must
+ * learn nothing about dockets. The job therefore runs even if there is no inquiry, and reports no progress or count.
  */
 export const syncInquiryMembersNightly: JobRunner = async (deps, {caller, signal}) => {
   for (const id of await listDocketIdsWithInvestigators(deps.db)) {

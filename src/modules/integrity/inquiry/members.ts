@@ -38,7 +38,10 @@ export type MemberObjection = {
   state: 'open' | 'upheld' | 'refused' | 'lapsed' | 'moot'
   /** The date on which the objection was decided, lapsed or became moot. */
   endedOn: Day | null
-  /** A decision after the deadline is recorded, but the objection stays lapsed and the member stays out (DP-14). */
+  /**
+   * The decision on the objection, if any. Missing the decision deadline removes the challenged member from the
+   * committee. A later decision is recorded here, but does not bring the member back (DP-14).
+   */
   decision: DocketStep<'objection-decided'> | undefined
 }
 
@@ -76,8 +79,8 @@ function determineObjectionOutcome(
 }
 
 /**
- * Lists the committee's members, including suspended members. A member is left out once an objection to them has
- * lapsed, even if no step records the removal yet.
+ * Lists the inquiry committee's members, including suspended members. If the accused objected to a member and the
+ * objection was not decided by its deadline, that member is omitted, even before the removal is recorded.
  */
 export function listInquiryMembers(of: DocketScope, today: Day): InquiryMember[] {
   const inquiry = findCurrentInquiry(of)

@@ -107,8 +107,8 @@ export const memberObjectionStep = defineStepKind({
 })
 
 function openObjections(now: DocketSnapshot): MemberObjection[] {
-  // A lapse is derived from the date. The step that recorded it is ignored, so that the lapse does not count on an
-  // earlier date.
+  // Ignore the steps that removed a member because an objection was not decided in time. `now.today` may be a past date
+  // on which the objection was still open, so expiry is calculated from the deadline instead.
   const steps = now.steps.filter((step) => step.kind !== 'member-out' || step.details.why !== 'undecided')
   const members = findActiveInquiryCommittee({...now, steps, who: null})?.members ?? []
   return listMemberObjections({...now, who: null}, now.today).filter(
@@ -236,8 +236,8 @@ export const objectionDecidedStep = defineStepKind({
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
               วันที่ได้รับคำคัดค้าน: formatDocketDocumentDate(step.onDay),
               วันที่ผู้ถูกคัดค้านชี้แจง: answer ? formatDocketDocumentDate(answer.onDay) : 'ไม่มีคำชี้แจง',
-              // The deadline row appears only if the order was submitted by an earlier release, whose text already
-              // contains it.
+              // New orders do not print the decision deadline. Keep that row only if the submitted text (from an
+              // earlier release) contains it, so that the document still matches what was submitted.
               ต้องสั่งภายในวันที่: at.proposedText?.includes('"label":"ต้องสั่งภายในวันที่"')
                 ? formatDocketDocumentDate(step.details.decideBy)
                 : null,

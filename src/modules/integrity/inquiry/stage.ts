@@ -122,8 +122,8 @@ export const isMinorCaseWithoutCommittee = (whose: ProceedingsView): boolean =>
   findCurrentInquiry(whose) === undefined
 
 /**
- * Returns the charge, service and defence steps of one accused, and the latest stage reached. The hearing restarts when
- * a new committee is appointed.
+ * Returns how far the hearing of one accused has got: charges issued, charges delivered, or defence heard. Also returns
+ * the steps that record those stages. Appointing a new committee restarts the hearing.
  */
 export function getHearingProgress(whose: ProceedingsView) {
   const steps = listCurrentSteps(whose, 'inquiry-ordered', 'charged', 'charge-served', 'heard')

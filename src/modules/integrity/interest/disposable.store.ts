@@ -8,8 +8,9 @@ import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
 /**
- * Returns true if the official may have affirmed this interest on taking up a designated position, or has yet to do so.
- * Such an interest is retained with that position change.
+ * Whether this private interest may be covered by the declaration that an official makes on taking up an
+ * NACC-designated position, or that declaration is still due. If so, the interest must be retained together with the
+ * record of that appointment.
  */
 async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): Promise<boolean> {
   const changes = await db
@@ -51,9 +52,9 @@ function traceInterestEventIds(row: InterestTable, events: readonly LoggedEvent[
 }
 
 /**
- * Returns the IDs of the events that describe only this interest. All interests of an official share one history and
- * are identified there by their field values, so an event that matches two identical interests is erased with the last
- * of them.
+ * Returns the IDs of the audit events that describe this interest and no other. All interests of an official share one
+ * history, in which they can be told apart only by their field values. If an event matches two identical interests, it
+ * is erased only when the second is destroyed.
  */
 async function listExclusiveEventIds(db: Reader, row: InterestTable): Promise<string[]> {
   const payloads = await db

@@ -117,8 +117,8 @@ export async function recordNaccNotice(tx: Tx, id: string, {version, files, ...i
 }
 
 /**
- * Waives a position change because HR finds that the position is not NACC-designated, or revives it because the
- * position is designated after all.
+ * Sets whether the NACC notice and declaration duties apply to an official's change of position. 'waiver' records HR's
+ * finding that the position is not NACC-designated, and 'revival' reverses that finding.
  */
 export async function waiveOrRevivePostChange(
   tx: Tx,

@@ -57,7 +57,8 @@ const interestCorrection = interests.correction({
   action: 'correct',
   async apply(tx, interest, {remove, reason, ...input}: Input<typeof interestCorrectionFields>) {
     const changes = remove ? {withdrawnOn: tx.today} : input
-    // The event stores all fields of the interest, because disposal finds the event by those values.
+    // Log every field of the interest, even unchanged ones. When the interest is later destroyed, its audit events are
+    // found by matching those values.
     const after = interests.fieldsOf({...interest, ...changes})
     await interests.change(tx, interest, changes, remove ? 'removed' : 'changed', {after, reason})
   },

@@ -25,8 +25,9 @@ export async function syncPostChangesWithOrders(tx: Tx, events: readonly Recorde
   if (ids.size === 0) return
   for (const order of await listIssuedOrdersByIds(tx.db, [...ids])) {
     const {id: orderId, unitId, effectiveOn} = order
-    // Wait until the order is applied if its effective date has come, as that is imminent, or if the order is secret
-    // and must not be revealed earlier.
+    // Skip an order that is signed but not yet applied to personnel files, in two cases. If its effective date has
+    // arrived, it is about to be applied and is handled then. If it is secret, recording the position change now would
+    // reveal it too early.
     if (order.state === 'in-force' && (effectiveOn <= tx.today || order.secret === 1)) continue
     const found = order.state === 'cancelled' ? [] : await detectPostChanges(tx, order)
     const known = await postChangesOfOrder(tx.db, orderId)

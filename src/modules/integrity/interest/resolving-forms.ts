@@ -11,8 +11,9 @@ import {
 } from './interest.ts'
 
 /**
- * Finds the form that resolves a compliance result about a position change: the NACC notice, the declaration, the next
- * interest to give up, or the correction of one of their dates.
+ * Finds the form on which a user can fix a compliance breach after an official took up or left an NACC-designated
+ * position. The form records the notice to the NACC, the declaration of interests or the giving up of an interest, or
+ * corrects one of those dates.
  */
 export async function findPostChangeResolvingForm(
   id: string,

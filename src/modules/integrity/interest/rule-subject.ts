@@ -7,8 +7,9 @@ import {interestSubject, listInterestsToGiveUp, postChangeSubject} from './inter
 import {findPostChangeResolvingForm} from './resolving-forms.ts'
 
 /**
- * The compliance rule subject for position changes. It is separate from order entries, because officials who leave a
- * position are checked too, and not every reader of an order may see the results.
+ * Supplies the compliance rules with data on officials who take up or leave an NACC-designated position. These rules
+ * are not run on the lines of personnel orders, because they also cover departures, and some users who can read an
+ * order must not see the results.
  */
 export const postChangesRuleSubject: RuleSubject = {
   subject: {

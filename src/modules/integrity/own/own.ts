@@ -5,7 +5,10 @@ import {listApplicableSteps, type ProceedingsView} from '../docket/state.ts'
 
 export const ownCasesPath = '/integrity/own'
 
-/** Maps each kind of service step to the kind of step whose document it delivers. */
+/**
+ * Maps each type of step that records delivering a document to the accused to the type of step that issued the
+ * document, such as 'charge-served' to 'charged'.
+ */
 const servedDocumentKinds = {
   'order-served': 'inquiry-ordered',
   'charge-served': 'charged',
@@ -15,7 +18,8 @@ const servedDocumentKinds = {
 export const serviceStepNames = Object.keys(servedDocumentKinds) as (keyof typeof servedDocumentKinds)[]
 
 /**
- * Finds the earlier step whose document a service step delivers. Returns undefined if the step is not a service step.
+ * Given a step that records delivering a document to the accused, finds the earlier step that issued that document.
+ * Returns undefined for any other type of step.
  */
 export const findServedDocumentStep = (before: ProceedingsView, {kind}: DocketStep): DocketStep | undefined =>
   listApplicableSteps(before).findLast(

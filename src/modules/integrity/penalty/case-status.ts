@@ -133,7 +133,8 @@ export function findRetroactivePenaltyDate(whose: ProceedingsView, terms: Penalt
  * notified of it.
  */
 export function findOrderAwaitingPayerNotice(whose: ProceedingsView): DocketStep | undefined {
-  // A pending ruling must be carried out by an order before the paying office is notified.
+  // If a higher body has ruled that the penalty must be changed or cancelled, wait for the governor's new order before
+  // notifying the office that pays the salary.
   if (findStepRequiredByRuling(whose)?.startsWith('penalty')) return undefined
   const orders = listStepsEver(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
   const touchesPay = orders.some((step) => step.kind === 'penalty-ordered' && step.details.cutAMonth)

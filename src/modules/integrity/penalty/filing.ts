@@ -70,7 +70,10 @@ export async function planOf(at: DocketStepContext, orderedOn: Day, order: Order
   return discipline && planDiscipline(at.db, discipline)
 }
 
-/** Reads the accused's personnel data on a date, by planning an order that changes nothing. */
+/**
+ * Reads the accused's personnel data, such as salary and position number, on a date. The data is obtained by previewing
+ * an order that changes nothing.
+ */
 export const fileOf = (at: DocketStepContext, day = at.today) =>
   planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
 
@@ -86,8 +89,9 @@ async function loadRegisteredSalary(
 }
 
 /**
- * Returns the effect of a signed penalty order. A reduction results in the salary that the order states, even if the
- * base salary in the register has changed since.
+ * Returns the changes that a signed penalty order makes to the personnel file. For a salary reduction, the amount is
+ * adjusted so that the new salary is the one stated in the order, even if the salary on file has changed since the
+ * order was drafted.
  */
 export async function signedEffect(at: DocketStepContext, step: StepDraft<'penalty-ordered'>) {
   const {penalty, effect, salary, cutAMonth} = step.details
@@ -186,8 +190,8 @@ export const problemAt = (field: string, key: string, values = {}): Problem => (
 })
 
 /**
- * Validates that an order can take effect on `onDay`. `becomes` is the status that an order drafted now would produce;
- * a difference means that the draft is out of date.
+ * Validates that a disciplinary order can take effect on `onDay`. `becomes` is the employment status that the accused
+ * would get if the order were drafted now. If the order states a different status, it is rejected as out of date.
  */
 export async function problemsOfEffect(
   at: DocketStepContext,
@@ -207,9 +211,10 @@ type RegisterOrderInput = Order &
   Pick<Parameters<typeof recordDisciplinaryOrder>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
 
 /**
- * Enters a signed order in the register and gives the step's document the order's number. For an accused without a
- * personnel file, it only takes a number. An order recorded from paper keeps its own number.
- * @returns The order's ID in the register.
+ * Enters a signed disciplinary order in the personnel register, and copies its order number to the docket step. If the
+ * accused has no personnel file, a number is allocated but no order is entered. An order signed on paper and entered
+ * later keeps its existing number.
+ * @returns The order's ID in the register, or null if no order was entered.
  */
 export async function enter(
   tx: Tx,

@@ -10,8 +10,8 @@ import {mustEndSuspension} from './suspension.ts'
 export const personnelFileNoticesSection: DocketSection = async ({deps, opened, t}) => {
   if (!opened.allowed.edit) return null
   const {id, category} = opened.docket
-  // Suggest recording the case only after the accused has been served, because its date in the personnel file would
-  // reveal the docket to them.
+  // For a case about absence from work, suggest noting the case in the personnel file only after a document has been
+  // served on the accused. The accused could otherwise learn of the case early by reading their own file.
   const served = opened.accused.flatMap((who) =>
     category === 'absence' && listStepsEver({...opened, who}, 'order-served', 'charge-served').length > 0
       ? (who.officialId ?? [])

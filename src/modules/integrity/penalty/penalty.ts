@@ -220,7 +220,8 @@ async function validatePenaltyOrder(
     const misread = [...validateRecordedResolution(at), ...validateRateAgainstResolution(at, details)]
     if (misread.length > 0) return misread
     if (plan?.hasLeft && findAccusedLeavingDate(at) === null) return [problemAt('', 'leftUnrecorded')]
-    // An order that was signed too late on paper is recorded, and the rule reports the breach.
+    // Reject a new penalty order once the time limit for punishment has passed. An order that was already signed late
+    // on paper is accepted, and a compliance rule reports the breach.
     if (!at.fromPaper && lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
     if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
   }

@@ -39,7 +39,8 @@ type ExclusionContext = {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>
  */
 export async function findGovernorSubstitute({db, deps, bars}: ExclusionContext) {
   if (bars.length === 0) return null
-  // Use today's post holders even for a backdated step, because no one may have had an account on that earlier date.
+  // Look up who is governor or deputy governor today, even if the step being recorded has a past date. On that past
+  // date, those officials may not have had Mukda accounts yet.
   const today = deps.clock.today()
   const holdersOf = async (office: 'governor' | 'deputy-governor') =>
     (await listDocketOfficeHolders(db, today, await listRegisteredOfficeHolders(db, today, [office]))).filter(
@@ -54,12 +55,14 @@ export async function findGovernorSubstitute({db, deps, bars}: ExclusionContext)
 /** Returns true if the entered signer's name or title refers to a post holder who is excluded from the docket. */
 export async function isSignerBarred(at: ExclusionContext, signer: string): Promise<boolean> {
   const written = searchText(signer)
-  // Match the governor's title only at the start. Later in the text, it may name the position for which a deputy acts.
+  // Treat the signer as the governor only if the text starts with the governor's title. The title also appears later in
+  // signatures such as 'Deputy Governor, acting for the Governor'.
   if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await findGovernorSubstitute(at))) return true
   if (!at.bars.some((bar) => mentionsFullName(written, bar))) return false
   const named = (await listDocketOfficeHolders(at.db, at.deps.clock.today())).filter((one) =>
     mentionsFullName(written, one),
   )
-  // Check the post holders' identities, because a post holder may merely have the same name as the accused.
+  // The signer's name matches that of a barred person, but they could be two people with one name. Reject the signer
+  // only if every senior official with that name is actually barred.
   return named.length > 0 && named.every((one) => isBarredFromDocket(at, one))
 }

@@ -44,8 +44,8 @@ const subcommittees: Record<AuthorityHolder, Subcommittee | null> = {
 }
 
 /**
- * The disciplinary authority and the paragraph of s.57 for senior positions, to which a governor never appoints,
- * wherever they are located.
+ * Maps each senior position to its disciplinary authority and the applicable paragraph of section 57 of the Civil
+ * Service Act. A governor has no authority over these positions, even within the province.
  */
 const seniorPositionAuthorities: Record<string, [AuthorityHolder, string]> = {
   'บริหาร สูง': ['permanent-secretary', '(2)'],

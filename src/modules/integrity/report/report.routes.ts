@@ -50,8 +50,9 @@ function getPublicProgress({state, caseOn}: DocketTable) {
 }
 
 /**
- * Lists the notices to a complainant: all those recorded in their own docket since they wrote and, from a docket it was
- * merged into, only results since the merger. Other complainants' names are removed.
+ * Lists the office's messages that a complainant may read. These are the messages in the complainant's own docket since
+ * the complaint was submitted. If that docket was merged into another, the other docket's result messages since the
+ * merger are included too. Other complainants' names are removed.
  */
 async function listComplainantNotices(
   db: Reader,

@@ -1,5 +1,6 @@
-// An account that may have passed to another person since a case was sent to the sub-commission cannot read the case
-// bundle until the case manager confirms the account.
+// Protects case documents from a takeover of a sub-commission member's account. If the account may have changed hands
+// since the case was referred, for example through a password link, it cannot read the documents until the case manager
+// confirms its owner.
 
 import type {Reader} from '#core'
 import {notFound} from '#lib'

@@ -50,8 +50,8 @@ async function lockCaseOfStep(tx: Tx, {docketId, accusedId}: DocketStep) {
 }
 
 /**
- * Withdraws a matter from the sub-commission if the case no longer awaits it: the accused died or was entered in error,
- * or a withdrawn matter reappeared on a later agenda.
+ * Withdraws a disciplinary case from the sub-commission's agenda if no decision is needed any more. That is so if the
+ * accused died or was entered in error, or if an already withdrawn item was carried over to a later meeting.
  */
 async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: OfferedMatter): Promise<void> {
   const whose = await lockCaseOfStep(tx, sent)
@@ -72,7 +72,8 @@ async function recordCommitteeAnswer(tx: Tx, deps: Deps, sent: DocketStep, matte
   const answer = getSubcommitteeAnswer(matter)
   const known = findCommitteeAnswerStep(whose, sent)
   if (!answer) return
-  // Steps from earlier releases store only the bare text of a defeated motion, so that text also counts as unchanged.
+  // Check whether the docket already has this answer. For a defeated motion, earlier releases stored only the motion's
+  // own text, so a match with that text also counts as unchanged.
   const item = matter.items.at(-1)
   const isSameText = known?.words === answer.words || (!item?.instead && known?.words === item?.text)
   if (known?.details.outcome === answer.outcome && known.letter === answer.letter && isSameText) return
@@ -132,7 +133,8 @@ async function excludeInvolvedMembers(tx: Tx, id: string, matter: OfferedMatter)
     whys[at] ? [[person, whys[at]]] : [],
   )
   await excludePeople(tx, dossier, concerned)
-  // Relatives of the accused are left to the meeting, which detects them itself and records kinship as the ground.
+  // Do not recuse the accused's relatives here. The committee meeting code detects relatives itself, and records
+  // kinship as the reason for their recusal.
   const byKinship = await loadBarReasons(tx, {...dossier, bars: []}, people)
   const others = people.filter(
     ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
@@ -155,8 +157,8 @@ async function liftRevokedRecusals(
 }
 
 /**
- * Excludes recused members from the docket, so that they cannot reach it through another role, unless the case manager
- * has readmitted them.
+ * Bars members who were recused at the meeting from the docket too, so that another role cannot give them access. A
+ * member is skipped if the case manager has already lifted their bar.
  */
 async function excludeRecusedMembers(tx: Tx, id: string, matter: OfferedMatter): Promise<void> {
   const dossier = await lockDocket(tx, id)

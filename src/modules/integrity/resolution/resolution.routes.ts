@@ -75,8 +75,9 @@ async function requireMatterOfStep(db: Reader, {steps}: Dossier, stepId: string 
 }
 
 /**
- * Returns a step's proposed agenda item, provided that no secretary can put it on an agenda.
- * @throws Refusal not-found; conflict if it is already on an agenda or a secretary can place it.
+ * Returns the agenda proposal that a docket step created, so that the case manager can schedule it. This is allowed
+ * only when every committee secretary is barred from the docket.
+ * @throws Refusal not-found; conflict if the proposal is already on an agenda or a secretary can schedule it.
  */
 async function requireUnattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
   const matter = await requireMatterOfStep(now.db, dossier, stepId)

@@ -131,8 +131,9 @@ export function parseHighestCutRate(text: string): {cutPercent: number; cutMonth
 }
 
 /**
- * Validates a penalty's rate against the resolution. Only a higher rate is rejected, because the text may also quote a
- * proposal that the sub-commission lowered.
+ * Validates that a salary penalty's percentage and duration do not exceed the highest figures in the resolution's text.
+ * Lower values are accepted, because the highest figure may come from a quoted proposal that the sub-commission
+ * reduced.
  */
 export function validateRateAgainstResolution(
   whose: ProceedingsView,

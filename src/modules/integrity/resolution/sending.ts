@@ -53,8 +53,9 @@ async function loadSubcommitteeName(at: DocketStepContext, to: Subcommittee): Pr
 }
 
 /**
- * Returns the accusation as the letter states it. If only the complaint's category was entered, the letter refers to
- * the enclosed file instead, unless it was already submitted without that reference.
+ * Returns the accusation as the referral letter states it. If the officer entered only the complaint's category, the
+ * letter points to the enclosed case file for details. A letter that was already submitted without that pointer keeps
+ * its text.
  */
 function accusationText({docket, proposedText}: DocketStepContext, stated: string): string {
   const referring = `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})`

@@ -18,13 +18,14 @@ import {buildAppealFacts, buildPenaltyFacts, getStepDate, listStepsAfter} from '
 
 export type CaseDuty = {
   /**
-   * Returns the steps that triggered this duty in the current proceedings, one per occurrence. An occurrence ends when
-   * its step is no longer returned.
+   * Returns the docket steps that gave rise to this legal obligation in the current proceedings, such as each objection
+   * that must be decided. The rule checks each step as a separate occurrence. An occurrence ends once a later change
+   * removes its step from this result.
    */
   startedBy(whose: ProceedingsView): DocketStep | DocketStep[] | undefined
   /**
-   * Returns the facts of one occurrence that override the facts of the case. `start` is undefined if the duty has not
-   * arisen.
+   * Returns the values that the compliance rule should use for one occurrence of the obligation, overriding the values
+   * for the whole case. `start` is the step that gave rise to the obligation, or undefined if none has.
    */
   facts?(whose: ProceedingsView, start: DocketStep | undefined, today: Day): Facts
 }
@@ -35,8 +36,8 @@ export type CaseDuties = {
 }
 
 /**
- * Every kind of step that can end an occurrence of a duty, by removing a step from the result of a `startedBy`
- * function.
+ * The types of docket step that can end a legal obligation, such as the accused's death or a restart of the
+ * proceedings. This set must include every type that can remove a step from the result of a `startedBy` function.
  */
 export const dutyEndingStepKinds: ReadonlySet<DocketStepName> = new Set<DocketStepName>([
   'accused-died',

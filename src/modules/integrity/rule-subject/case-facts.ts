@@ -28,8 +28,9 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
     ({details}) => details.outcome === 'quashed-procedure',
   )
   return {
-    // The inquiry order sets the gravity, so the time limits stay the same whatever the inquiry finds. An official who
-    // has left the service can be punished only for a serious offence.
+    // Whether the case counts as serious is taken from the order that opened the inquiry, so the inquiry's findings do
+    // not change its deadlines. A case against a former official is presumed serious until grounds are decided, because
+    // only serious offences can be punished after leaving.
     serious: order?.details.serious ?? (isSeriousOffence(whose) || (left !== null && !grounds)),
     basis,
     corruption: isCorruptionCase(whose),

@@ -10,7 +10,10 @@ import type {AccusedTable} from '../docket/tables.ts'
 import {type CaseDuties, type CaseDuty, dutyEndingStepKinds} from './case-duties.ts'
 import {getActiveProceedings} from './facts.ts'
 
-/** The proceedings just before the step `endedBy`, or the present proceedings. */
+/**
+ * A snapshot of the proceedings against one accused, taken just before the step `endedBy`. Without `endedBy`, it shows
+ * the proceedings as they are now.
+ */
 type Snapshot = {whose: ProceedingsView; endedBy: DocketStep | null}
 
 export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
@@ -24,8 +27,9 @@ export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapsho
 }
 
 /**
- * Returns each occurrence with the last snapshot that contains it. The first occurrence has the empty key, so that it
- * continues the result that the record had before the duty arose.
+ * Lists each time that a legal obligation arose in a case, with the last snapshot of the case in which it still
+ * applied. The first occurrence gets the key ''. The compliance result stored before the obligation arose has that key
+ * too, and is thus updated instead of duplicated.
  */
 export function traceDutyOccurrences({startedBy}: CaseDuty, snapshots: readonly Snapshot[]) {
   const latest = new Map<DocketStep, Snapshot>()

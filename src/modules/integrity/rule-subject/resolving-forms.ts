@@ -1,5 +1,5 @@
-// Finds the form that resolves a compliance result about a docket or one accused. The docket's deadlines identify the
-// step concerned.
+// Finds the form on which a user can fix a compliance breach in a docket or in the case of one accused. The breached
+// rule's deadline determines which step must be recorded or corrected.
 import type {Caller} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findRequestForm} from '#services/approvals'
@@ -126,7 +126,8 @@ async function nextForm(
   context: ResolvingFormContext,
 ): Promise<ResolvingForm> {
   const names = clock ? getDeadlineKind(clock.name).steps : []
-  // An optional discharge would abandon the case, so it is not suggested as the remedy.
+  // Do not suggest discharging the accused unless that is the expected next step. A discharge would clear the breach
+  // only by dropping the case.
   const optional = names.filter((name) => name !== 'discharged')
   return (
     pendingRequest(now, names, context) ??

@@ -24,8 +24,9 @@ function enumFact(name: string, values: string[], th: string, en: string, more: 
 }
 
 /**
- * A rule term for the end of a period with its extensions. It adds the days granted (`by`) or, if these are unknown,
- * the full length (`each`) of every extension (`times`).
+ * A function for use in compliance rules, which calculates a deadline including its extensions. `by` is the total
+ * number of days granted. If that is unknown, the number of extensions (`times`) is multiplied by the length of one
+ * extension (`each`).
  */
 const extended: RuleTerm = {
   gives: 'date',

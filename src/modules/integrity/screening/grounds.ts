@@ -90,8 +90,8 @@ export const groundsDecidedStep = defineStepKind({
   done: (tx, at, step) => filing.release(tx, at, step),
   paper(at, {details: {grounds, corruption, effect}, words: text}) {
     const {docket, who} = at
-    // Only an order can end a suspension, so in that case the document is an order that the accused receives, rather
-    // than a memo.
+    // A finding of no grounds is normally a memorandum. If the accused is suspended, it is issued to the accused as an
+    // order instead, because only an order can end a suspension.
     if (effect)
       return {
         form: 'order',

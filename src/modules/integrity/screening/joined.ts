@@ -61,8 +61,8 @@ export const docketMergedStep = defineStepKind({
     else if (!isCoveredBy(await loadDossier(at.db, earlier), at)) refuse(field, 'triage.problem.wider')
     return {docketId: earlier?.id ?? ''}
   },
-  // The summary does not name the other docket, because a withdrawn step remains visible to users who may not know of
-  // that docket.
+  // Leave the step's summary empty, so that it does not name the other docket. If the merger is undone, this step stays
+  // visible, even to users who must not know that the other docket exists.
   says: () => [],
   async done(tx, {deps, docket}, {details}) {
     const earlier = await lockDocket(tx, details.docketId)

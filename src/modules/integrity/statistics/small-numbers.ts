@@ -3,9 +3,10 @@ import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
 import {type ComplaintCounts, type ComplaintFigures, type CountBreakdown, corruptionCategories} from './statistics.ts'
 
 /**
- * The smallest yearly total published for ITA. Yearly figures reveal no month, channel, agency or verdict, so their
- * limits are lower than those of other figures. With a total of two, someone who knows one complaint would learn the
- * other's status; a subtotal of one is a single case.
+ * The smallest yearly number of complaints that is published for the transparency assessment (ITA). Smaller numbers
+ * could identify a case: with a total of two, someone who knows one complaint could deduce the other's status, and a
+ * subtotal of one describes a single case. The threshold is lower than for other statistics, because yearly figures
+ * show no month, channel, agency or verdict.
  */
 const minYearlyTotal = 3
 const minYearlyPart = 2
@@ -27,15 +28,18 @@ function maskSmallShares<K extends string>(shares: CountBreakdown<K>, minCount: 
 }
 
 /**
- * Masks small counts separately among the corruption categories and among the others, because the published total of
- * corruption and misconduct reveals the sum of each group.
+ * Hides small counts within two separate groups: the corruption categories and all other categories. Each group's sum
+ * can be worked out from published totals, so a single hidden count in a group could be found by subtraction.
  */
 function maskCategoryGroups({total, rows}: CountBreakdown, minCount: number): CountBreakdown {
   const groups = Map.groupBy(rows, ({name}) => corruptionCategories.includes(name))
   return {total, rows: [...groups.values()].flatMap((group) => maskSmallShares({total, rows: group}, minCount).rows)}
 }
 
-/** Whether the published numbers of finished and pending complaints would uncover a small number among the outcomes. */
+/**
+ * Whether a reader could work out a hidden small count in the table of outcomes from the published numbers of finished
+ * and pending complaints.
+ */
 function uncoversOutcomes({finished, pending}: ComplaintCounts, outcome: CountBreakdown, minCount: number): boolean {
   if (finished === null || pending === null || finished + pending === 0) return false
   const pendingPeople = outcome.rows.find(({name}) => name === 'pending')?.count ?? 0
@@ -81,7 +85,8 @@ export function maskSmallComplaintCounts(figures: ComplaintFigures, minCount: nu
   const {category, channel, outcome, penalty, times, corruption} = figures
   const all = category.total ?? 0
   const published = maskCorruptionFigures(corruption, minCount)
-  // The complaints of corruption are published, so the total of all complaints would reveal how few the others are.
+  // Hide the tables if there are few complaints overall, or few that are not about corruption. The corruption total is
+  // published, so a reader could subtract it from the overall total to get the small remainder.
   const hidesTables = isSmall(all, minCount) || isSmall(all - (published.total ?? 0), minCount)
   const shown = <K extends string>(shares: CountBreakdown<K>) =>
     hidesTables ? maskAllShares(shares) : maskSmallShares(shares, minCount)

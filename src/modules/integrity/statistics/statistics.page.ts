@@ -21,7 +21,10 @@ export const complaintReportTypes = ['committee', 'ita'] as const
 /** Selects the statistics to show. The `public` edition is for people who may not read the dockets. */
 export type StatisticsParams = {year: number; report: (typeof complaintReportTypes)[number]; edition: 'own' | 'public'}
 
-/** `figures` is null while the year of a public edition has not ended. */
+/**
+ * The data for the complaint statistics page. Public statistics are released only after the fiscal year ends, so their
+ * `figures` are null until then.
+ */
 export type StatisticsPageData = StatisticsParams & {
   figures: ComplaintFigures | null
   until: Day

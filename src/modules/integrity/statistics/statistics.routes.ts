@@ -135,9 +135,9 @@ async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Sends the ministry's workbook of a year's cases, with one row per accused in the format that DPIS uses for
- * discipline. The export is recorded in each docket's own audit trail, because a single event would reveal the number
- * of cases.
+ * Sends the ministry's workbook of a year's disciplinary cases, with one row per accused in the format of DPIS, the
+ * government's personnel system. The export is logged separately in each docket's restricted audit trail. One shared
+ * log entry would reveal the number of cases to people who may not see them all.
  */
 async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   const {asked: params, editions} = readRequest(ctx, deps)

@@ -17,9 +17,9 @@ type Dockets = ReturnType<typeof selectAccessibleDockets>
 type StatisticsScope = {ability: Ability} | {provinceId: string}
 
 /**
- * Builds the query for the dockets counted in published statistics, which are the same for every reader. A docket is
- * omitted if anyone with access to internal statistics is excluded from it, because comparing the two sets of figures
- * would reveal it.
+ * Builds the query for the dockets counted in published statistics, which are the same for everyone. A docket is
+ * omitted if it is hidden from any user who can see internal statistics. That user could otherwise detect the docket,
+ * because the public total would exceed the total that they see.
  */
 export async function selectPubliclyCountedDockets(db: Reader, today: Day): Promise<{dockets: Dockets}> {
   const watchers = await listOfficeHolderAccounts(db, today)

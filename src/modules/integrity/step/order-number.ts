@@ -46,8 +46,8 @@ export async function listOrderNumberConfirmations(
   kind: StepKind | null | undefined,
   typed: {letter: unknown; onDay: unknown},
 ): Promise<Message[]> {
-  // A step kind without a `letter` field is checked too, because its number is entered only when it is an order
-  // recorded from paper.
+  // Check only the numbers of orders. A step kind without a `letter` (document number) option counts as an order here:
+  // it is normally numbered automatically, and a user types its number only if it was signed on paper.
   if (!kind || (kind.letter && !kind.isOrder) || typeof typed.letter !== 'string') return []
   const on = typeof typed.onDay === 'string' && isDay(typed.onDay) ? typed.onDay : today
   return typedNumberQuestions(db, {provinceId: docket.unitId, code: orderRegister}, {text: typed.letter.trim(), on})

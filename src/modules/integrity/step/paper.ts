@@ -115,8 +115,9 @@ export const buildBlankStepSheet = (docket: DocketTable, document: ArchivedDocum
   buildSheetModel(docket, document, {signature: null, recordedByName: ''})
 
 /**
- * Adds the submitter to a memorandum, with the position frozen in its approval request. A memorandum from an earlier
- * release is left as submitted, because it is rendered again when it gets its number.
+ * Adds the submitting officer to a memorandum, with the job title saved in the approval request. Memorandums submitted
+ * under an earlier release are left unchanged. They are rendered again when numbered, and must not gain text that the
+ * signer never saw.
  */
 async function withProposer(db: Reader, step: DocketStepTable, document: ArchivedDocument): Promise<ArchivedDocument> {
   const {form, proposer, responsibleUnit: unit} = document

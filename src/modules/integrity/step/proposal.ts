@@ -50,8 +50,8 @@ export const docketStepApproval: ApprovalKind = {
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const request = {unitId, unitName: office, title: marked, amount: null}
-    // An order that was submitted without a covering memorandum is still rendered without one, so that it can still be
-    // signed.
+    // New orders are submitted with a covering memorandum. A request that was submitted without one must keep its
+    // original content, because changed content could no longer be signed.
     if (form === 'order' && (frozen === undefined || 'memo' in frozen))
       return {...request, names: {memo: ''}, ...buildOrderCoveringMemo(step.kind, unitId, paper)}
     const document = paper.forSigner

@@ -55,8 +55,8 @@ async function accusesColleague({db, actor, clock}: RecordingContext, {accused}:
   const ofHr = selectRoleHolders(db, ['hr-head', 'hr-officer'], clock.today())
   const staff = await db.selectFrom('account').select(['officialId', 'name']).where('id', 'in', ofHr).execute()
   const isHome = (id?: string | null) => directory.get(id ?? '')?.kind === 'provincial-office'
-  // Include superseded postings. Otherwise HR could move the accused out of the office just long enough to record the
-  // step.
+  // Check the accused's past postings as well as the current one. Otherwise HR could avoid the second-person check on a
+  // colleague's case by briefly moving that colleague to another office.
   const postings = await db
     .selectFrom('officialPosting')
     .select(['officialId', 'unitId'])
@@ -70,8 +70,8 @@ async function accusesColleague({db, actor, clock}: RecordingContext, {accused}:
 const decidedStates: DocketState[] = ['no-grounds', 'discharged', 'ordered']
 
 /**
- * Returns true if the case involves an oversight officer, who would benefit from its closure and cannot read its
- * alerts.
+ * Whether the case involves one of the officials who review alerts. An alert is then no safeguard: that official would
+ * benefit if the case were closed, and is barred from seeing the alert anyway.
  */
 async function concernsOverseer({db, clock}: RecordingContext, dossier: Dossier): Promise<boolean> {
   const watchers = await listDocketOfficeHolders(db, clock.today())
@@ -92,9 +92,10 @@ async function isHistoricalCase({db, clock}: RecordingContext, {docket: {id: doc
 }
 
 /**
- * Determines the safeguards for a step recorded from paper. A second person must verify any document against a
- * colleague, and any that decides a case involving an oversight officer. Other decisions raise an alert, because the
- * case manager enters who is accused. A revocation counts as a decision.
+ * Determines the safeguards for a docket step that was signed on paper and entered later. A second person must verify
+ * the scan if the accused is the user's colleague, or if the step decides a case involving an oversight official. Any
+ * other decision or revocation raises an alert, because those two checks rely on the list of accused, which the case
+ * manager controls.
  */
 export async function determineStepSafeguards(typing: RecordingContext, stepId: string): Promise<DocumentInterests> {
   const row = await docketStepById(typing.db, stepId)

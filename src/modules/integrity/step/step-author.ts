@@ -32,8 +32,9 @@ async function getWordingStage(
   if (!parseStoredStepDocument(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
     const request = await findOpenDecision(db, docketStepSubject, row.id)
-    // Only the submitter may reword, because rewording resubmits the step. If a colleague became the submitter, the
-    // original writer could sign the step or record its signature.
+    // Only the user who submitted the step may edit its wording, because editing resubmits it in the editor's name. A
+    // submitter may not sign the step or record its signature, and a colleague's edit would free the original submitter
+    // from that restriction.
     return request && request.proposedBy === actor.accountId && !(await hasSignature(db, request.id))
       ? 'draft'
       : 'frozen'
@@ -54,9 +55,13 @@ export async function buildStepWordingLinks(db: Reader, actor: Actor, dossier: D
   return {paper: wordingPath(stepTemplate.name, row.id), memo}
 }
 
-/** Replaces the request of a reworded step, so that a routing slip printed earlier does not count for the new text. */
+/**
+ * Withdraws a step's approval request and submits a new one after its wording was edited. A signature on a printout of
+ * the old request then cannot approve the new text.
+ */
 async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: DocketStepTable): Promise<void> {
-  // The request is locked before the docket, as it is when somebody signs.
+  // Lock the approval request first and the docket second. Signing takes the locks in the same order, which prevents a
+  // deadlock.
   await withdrawRequest(tx, docketStepSubject, id)
   await lockDocketForAction(tx, docketId, 'edit')
   const row = await docketSteps.locked(tx, id, null)
@@ -66,12 +71,16 @@ async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: DocketSt
   await submitStep(tx, deps, orNotFound(findDocketStepKind(row.kind)), id, at)
 }
 
-/** A shorter phrase of a complaint or statement is likely to be ordinary language. */
+/**
+ * The minimum length at which a phrase from a complaint or statement is treated as confidential. Shorter phrases are
+ * likely to be ordinary language.
+ */
 const minPhraseLength = 16
 
 /**
- * Lists the confidential names and phrases of a case, which reusable wording must not contain. The sealed complainant
- * is left out, because a rejection would confirm a guessed name.
+ * Lists a case's confidential names and phrases, which must not appear in wording that is saved for reuse in other
+ * cases. The complainant's encrypted name is not included, because an officer could then try names until one was
+ * rejected.
  */
 function privateValues(dossier: Dossier, text: string): string[] {
   const {docket, accused, duties, proposed} = dossier

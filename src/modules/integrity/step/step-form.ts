@@ -30,8 +30,9 @@ function getFieldLabelKey({area, kind, own = []}: StepKind, name: string, {widge
 const maxTextLength = 20_000
 
 /**
- * Builds the questions for a step recorded from paper. The number is required for an order; a kind without `letter` is
- * an order that normally takes its number from the register.
+ * Builds the form questions for a docket step that was signed on paper and is entered later. The document number is
+ * required for orders. That includes step kinds without a `letter` option, which are orders that Mukda would otherwise
+ * number automatically.
  */
 const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
   onDay: ask.day({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),

@@ -6,7 +6,7 @@ import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
-/** The name under which the wording editor knows the covering memorandum of an order. */
+/** The key that identifies an order's covering memorandum in the editor for document wording. */
 export const coveringMemoName = 'docket-memo'
 
 /**
@@ -33,7 +33,8 @@ export function buildOrderCoveringMemo(kind: DocketStepTable['kind'], unitId: st
   const whole = [...(opening ? [textBlock(opening)] : []), ...blocks, ...(closing ? [textBlock(closing)] : [])]
   const law = whole.map(extractAuthorityClause).find(Boolean)
   const note = forSigner ? {ข้อพิจารณา: forSigner} : null
-  // The note on an amendment is the proposer's opinion. Any other note is a resolution, which binds the signer.
+  // Decide how to present the note for the signer. For an amendment or revocation, the note is the submitting officer's
+  // opinion. For any other order, it quotes a sub-commission's resolution, which the signer must follow.
   const isOpinion = kind === 'amended' || kind === 'revoked'
   const {document, wording} = shippedBody({
     kind: `docket.${kind}.${note ? 'noted-memo' : 'memo'}`,

@@ -117,7 +117,10 @@ export async function takeStep(tx: Tx, deps: Deps, taken: TakeStepInput): Promis
   return id
 }
 
-/** Gives a step that is proposed again the wording of the returned step that it replaces. */
+/**
+ * When a step is resubmitted after an approver sent it back, copies the edited wording from the returned step to the
+ * new one.
+ */
 async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, earlierId: string): Promise<void> {
   const row = await docketSteps.locked(tx, id, null)
   const earlier = (await listDocketStepRows(tx.db, docket.id)).find((each) => each.id === earlierId)
@@ -180,8 +183,8 @@ export async function applyStepEffects(tx: Tx, at: DocketStepContext, id: string
   const step = at.steps.find((each) => each.id === id) as DocketStep
   const done = findDocketStepKind(step.kind)?.done
   const more = await done?.(tx, {...at, who: at.accused.find((who) => who.id === step.accusedId) ?? null}, step)
-  // Refresh the exclusions after a backdated step, because a member who was eligible on that date may now be involved
-  // in the case.
+  // A backdated step is validated as of its past date, and may appoint a committee member who has since become involved
+  // in the case. Recalculate who is barred from the docket as of today.
   if (done && at.today < tx.today) await refreshDocketAccess(tx, at.docket.id)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})

@@ -26,8 +26,9 @@ export type DocketStepContext = DocketSnapshot & {
   fromPaper?: boolean
   isCorrection?: boolean
   /**
-   * The stored document of a proposed step, set while it is rebuilt for comparison with the current records. The
-   * rebuilt document must keep any older phrasing found in it.
+   * The text of a step's document as it was submitted for signature. It is set only while the document is regenerated
+   * to detect changes in the records. If this text uses an earlier release's phrasing, the generator must reuse that
+   * phrasing, or a false change is reported.
    */
   proposedText?: string
 }
@@ -84,8 +85,8 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   /** The permission needed to take the step. Null if only Mukda records it. */
   by: Exclude<DocketAction, 'read'> | null
   /**
-   * Returns `nextStepIf` if the proceedings require this step now, `possibleStepIf` if it is optional, or false if it is
-   * unavailable. It is checked again when the step is recorded and when it is signed.
+   * Returns 'next' if the proceedings require this step now, 'possible' if the step is optional, or false if it is
+   * unavailable. This is checked again when the step is recorded and when it is signed.
    */
   when(now: DocketSnapshot): 'next' | 'possible' | false
   /**
@@ -105,13 +106,19 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
   /** Returns the earliest date that the step may have. The default is the date on which the complaint was received. */
   earliest?(now: DocketSnapshot): Day | undefined
-  /** Returns the expired deadlines of this step, so that a step done on paper in time can still be recorded. */
+  /**
+   * Returns this step's deadlines that have already passed. The step's availability is also checked on those dates, so
+   * that staff can still enter a step that was done on time outside Mukda.
+   */
   lapsedAfter?(now: DocketSnapshot): Day[]
-  /** Whether the step can no longer be proposed, although a signed paper can still be recorded. */
+  /**
+   * Whether it is too late to submit this step for signature in Mukda, so that it can be entered only if it was already
+   * signed on paper.
+   */
   isOnlyFromPaper?(now: DocketSnapshot): boolean
   /**
-   * Returns another record that supplies the step's date and number and replaces its attachments. The form then omits
-   * those fields.
+   * Returns the step's date and document number if they come from another record in Mukda, such as a committee's
+   * resolution. The form then asks for neither of them, nor for attachments.
    */
   takenFrom?(now: DocketSnapshot): Pick<StepDraft, 'onDay' | 'letter'> | undefined
   asks?(at: DocketStepContext): A | Promise<A>
@@ -165,6 +172,9 @@ export const defineStepKind = <K extends DocketStepName, A extends StepQuestions
   kind: StepKind<K, A>,
 ): StepKind => kind as unknown as StepKind
 
-/** Returns `nextStepIf` if the condition is truthy, and otherwise false. For use in a step kind's `when`. */
+/**
+ * Returns 'next', meaning that the step is required now, if the condition is truthy, and otherwise false. For use in a
+ * step kind's `when`.
+ */
 export const nextStepIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
 export const possibleStepIf = (condition: unknown): 'possible' | false => (condition ? 'possible' : false)

@@ -49,8 +49,9 @@ import {
 type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
 
 /**
- * Builds the menu entries for correcting the external party's signatures. A signature recorded from paper is corrected
- * through its paper record instead.
+ * Builds the menu entries for correcting the signatures of a party outside the province, such as the ministry. An
+ * agreement or change that was signed entirely on paper and entered later gets no entry here, because it has its own
+ * correction form.
  */
 function signatureCorrections({row, changes, marks}: SignatureData, t: Translate) {
   if (!hasExternalReceiver(row) || row.state !== 'signed') return []
@@ -138,7 +139,8 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
       closedOn: approvalRequest.closedOn,
     })),
     files: read.files,
-    // Scans are left out of this list, because each paper record shows its own scans.
+    // Omit the scans of documents signed on paper, because the page already shows each scan beside the record of its
+    // signing.
     otherFiles: read.files.filter(({id}) => !read.marks.flatMap(parseScanIds).includes(id)),
     panels: read.panels,
     ...historyModel(read.history),
@@ -175,8 +177,8 @@ function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageR
 }
 
 /**
- * Builds a notice that the framework changed during this fiscal year, unless the agreement or a change to it has been
- * signed since.
+ * Builds a notice that the assessment framework on which the agreement is based changed during the fiscal year. No
+ * notice is needed if the agreement, or an amendment to it, was signed after that change.
  */
 function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {today, t}: PageReader) {
   const {row} = read
@@ -195,7 +197,10 @@ function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {t
   }
 }
 
-/** The agreement's score, and the link to its notice once the closing sheet is signed. */
+/**
+ * Builds the display of the agreement's score. Once the year's final score sheet is signed, it includes a link to the
+ * notice of that score.
+ */
 function buildScoreNotice({row, scored}: AgreementPageData, t: T) {
   if (!scored || (scored.score === null && !scored.final)) return null
   return {

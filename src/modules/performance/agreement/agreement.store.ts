@@ -177,8 +177,8 @@ export const findOfficialAsParty = (db: Reader, id: string) =>
     .executeTakeFirst()
 
 /**
- * Builds the SQL condition for the approval requests on agreements that the user may handle as submitter. A request
- * that an official submitted for their own agreement is reserved for that official until they leave.
+ * Builds the SQL condition for the approval requests on agreements that the user may manage as their submitter. If an
+ * official submitted their own personal agreement, no one else may manage that request until the official leaves.
  */
 export const ownAgreementRequests = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id

@@ -56,13 +56,17 @@ type AgreementTitleParts = Pick<AgreementTable, 'fiscalYear' | 'officialId' | 'm
 export const agreementTitle = ({fiscalYear, officialId, makerName, unitName}: AgreementTitleParts): string =>
   `คำรับรองการปฏิบัติราชการ ปีงบประมาณ พ.ศ. ${fiscalYear} ${officialId === null ? unitName : makerName}`
 
-/** Formats a party's name and position. The position is not repeated for an account that is named after it. */
+/**
+ * Formats a party's name followed by their job title. If the name already starts with the title, as for an account
+ * named after a position, the title is not added again.
+ */
 export const formatAgreementParty = (name: string, post: string): string =>
   post !== '' && name.startsWith(post) ? name : `${name} ${post}`.trim()
 
 /**
- * Returns who signed an approval request for each party. An official's signature on their own agreement and the
- * ministry's signature are not steps of the request, and are therefore absent.
+ * Returns who signed an approval request for the party that makes the agreement and for the party that receives it. No
+ * signer is returned for an official making a personal agreement, or for the ministry, because both sign outside the
+ * approval workflow.
  */
 export function getAgreementSigners({officialId}: AgreementKey, sides: readonly PartySignature[]) {
   const signers = sides.map(({lines: [name = '', ...post]}) => ({

@@ -38,7 +38,9 @@ type SignedChange = ScannedPaper & {
   version: number
 }
 
-/** Returns the dates on which the edition before a change and the edition after it were signed. */
+/**
+ * Returns the signature dates of the two versions of the agreement that come just before and just after this change.
+ */
 async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: AgreementChangeTable) {
   const signed = (await listAgreementChanges(db, row.id)).filter(({state}) => state === 'signed')
   const dayOf = (number: number) => signed.find((each) => each.edition === number)?.signedOn
@@ -111,7 +113,8 @@ export const agreementChangeOnPaperHandler: PaperAct = {
   subject: agreementSubject,
   async power(typing, on) {
     const power = await loadReceiverSigningPolicy(typing, on)
-    // The head who signed the change may have succeeded the head who signed the agreement.
+    // The person who signed this change for the office must not also sign as the receiving party. Look that person up
+    // separately, because the office may have had a new head since the original agreement was signed.
     const name = on.partId && (await findAgreementPaperSigner(typing.db, on.subjectId, on.partId, 'maker'))
     return {...power, concerned: [...(power.concerned ?? []), ...(name ? [{name}] : [])]}
   },

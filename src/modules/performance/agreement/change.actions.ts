@@ -37,9 +37,9 @@ export async function withdrawAgreementChange(tx: Tx, id: string, {version}: {ve
 }
 
 /**
- * Sets the parties, scale and periods of a draft agreement or of a draft change. A new scale converts the targets,
- * which can be corrected afterwards. A period that has been reported on cannot be removed: a change keeps it
- * automatically, and otherwise the input is rejected.
+ * Sets the parties, scoring scale and reporting periods of a draft agreement or draft amendment. Changing the scale
+ * converts the targets, which users can adjust afterwards. A period that has already been reported on cannot be
+ * removed. An amendment keeps such a period automatically, and for a draft agreement the input is rejected.
  * @throws Refusal not-found, forbidden, conflict or invalid.
  */
 export async function setAgreementTerms(tx: Tx, id: string, input: AgreementTerms): Promise<void> {

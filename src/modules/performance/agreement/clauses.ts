@@ -1,4 +1,5 @@
-// The clauses of an agreement. The request and the printed agreement share them, so the signers read what is archived.
+// The clauses of a performance agreement. The approval request and the printed agreement use the same clauses, so the
+// archived text is the text that the signers read.
 import {type Ability, can} from '#core'
 import {forbidden} from '#lib'
 import {type DocumentBlock, type RequireAuthor, shippedBody} from '#services/documents'

@@ -26,8 +26,8 @@ import {type AgreementKey, agreementMatter} from './agreement.ts'
 const headRoles = ['unit-head', 'head-of-office'] as const
 
 /**
- * Returns the roles that can count as the head of a unit. The Chief of the Provincial Office may have a scope that
- * covers agencies and districts, but heads none of them.
+ * Returns the roles whose holder counts as the head of a unit. For an agency or district office, only 'unit-head'
+ * counts. The Chief of the Provincial Office may have permissions over those units, but is not their head.
  */
 export function listUnitHeadRoles(units: UnitDirectory, unitId: string): readonly Office[] {
   const kind = units.get(units.get(unitId)?.officeId ?? '')?.kind
@@ -37,7 +37,10 @@ export function listUnitHeadRoles(units: UnitDirectory, unitId: string): readonl
 const parties = ['maker', 'receiver'] as const
 export type AgreementParty = (typeof parties)[number]
 
-/** Returns the date whose post holders an agreement names: the start of a future fiscal year, or otherwise today. */
+/**
+ * Returns the date used to look up which officials are named as an agreement's parties: the first day of the fiscal
+ * year if that is in the future, and otherwise today.
+ */
 export const getPartyNamingDate = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
 
@@ -115,7 +118,8 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
     let offices = listPartyRoles(side, party)
     if (offices === headRoles) {
       units ??= await loadUnitDirectoryOnDate(db)
-      // If a group's own head is about to leave, do not fall back to the Chief of the Provincial Office.
+      // If the unit has its own head today, look only for a unit head, even if that head will have left when the
+      // agreement starts. The Chief of the Provincial Office must not be named instead.
       const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
       offices = hasOwnHead ? ['unit-head'] : listUnitHeadRoles(units, side.unitId)
     }
@@ -139,7 +143,10 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
     return today < start && !(await namedHolder(row, party, [day])) && Boolean(await namedHolder(row, party, [start]))
   }
 
-  /** Returns true if the agreement gives an acting or delegated signer the title of the actual post holder. */
+  /**
+   * Whether the agreement misstates a signer's job title. For example, it calls someone 'Governor' who only acts for
+   * the governor or signs by delegation.
+   */
   async function hasFalsePost(row: AgreementTable, party: AgreementParty): Promise<boolean> {
     const named = await namedHolder(row, party, [getPartyNamingDate(row.fiscalYear, today)])
     return named !== undefined && named.capacity !== 'holder' && named.officePost === row[`${party}Post`]

@@ -42,7 +42,8 @@ export async function undoAgreementChange(
   unsigned: Pick<AgreementChangeTable, 'state' | 'makerSignedOn'>,
 ) {
   const current = await listAgreementIndicators(tx.db, row.id)
-  // The responsible people are not among the signed terms, and may have changed since.
+  // Keep each indicator's current owner when restoring the earlier version. Owners are not part of the signed terms,
+  // and may have been reassigned since that version.
   const withPresentOwners = (edition: AgreementEdition): AgreementEdition => ({
     ...edition,
     indicators: edition.indicators.map((each) => ({

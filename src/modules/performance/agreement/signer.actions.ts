@@ -37,8 +37,9 @@ async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
 }
 
 /**
- * Returns the people who have a personal interest in an agreement's approval: its responsible party. The result is
- * empty for an agreement with the ministry, whose route has only the responsible party's signature.
+ * Returns the people with a conflict of interest in approving an agreement, namely those who make it. For an agreement
+ * with the ministry the result is empty, because the only signature collected in Mukda is that of the party making the
+ * agreement.
  */
 export async function loadAgreementInterests(typing: RecordingContext, id: string): Promise<DocumentInterests> {
   const row = await loadAgreementWithMakers(typing, id)
@@ -51,7 +52,8 @@ export async function loadReceiverSigningPolicy(
 ): Promise<SigningPolicy> {
   const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const {side} = getFrameworkVersion(framework, fiscalYear).receiver
-  // The governor can also sign, as the receiving party of a unit head's own agreement.
+  // A personal agreement is normally countersigned by the unit's head. The governor is allowed too, because the head's
+  // own personal agreement is countersigned by the governor.
   const able = side === 'head' ? [...offices.head, ...offices.governor] : offices[side]
   return {
     ...(await createApprovalAuthority(matter)(typing, {subjectId, unitId})),

@@ -129,7 +129,8 @@ async function requireInOffice(
     const isIncoming = await finder.isIncoming(row, side, days[side])
     if (!isIncoming && !(await finder.hasLeft(row, side, days[side]))) continue
     const name = row[`${side}Name`]
-    // Accept the named person if they really signed, because they may be acting in their former position.
+    // The named party did not hold the position on the signature date. Accept this if that very person signed the
+    // request, because they may have been acting in a position that they used to hold.
     if ((await listPartySignatures(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue
     const key = isIncoming ? 'agreement.problem.partyIncoming' : 'agreement.problem.partyDeparted'
     throw new Refusal('conflict', {key, values: {name}})
@@ -166,7 +167,8 @@ export async function reopenAgreement(tx: Tx, id: string): Promise<void> {
     (await listAgreementResults(tx.db, id)).length > 0 ||
     (await listAgreementChanges(tx.db, id)).length > 0 ||
     (await listPaperEntries(tx.db, {subject: agreementSubject, id})).length > 0
-  // A returned personal agreement cannot be reopened, because the official's own signature was cleared on its return.
+  // Undoing a 'send back' decision is possible only for an office's agreement. Sending back a personal agreement clears
+  // the official's own signature, so that agreement must be submitted again.
   const isDraft = row.state === 'draft' && row.officialId === null
   if (isUsed || !(isDraft || row.state === (isOutside ? 'half-signed' : 'signed')))
     throw conflict('decision.problem.tookEffect')
@@ -229,8 +231,9 @@ export async function recordOutsideSignature(
 }
 
 /**
- * Records an external receiving party's signature that is entered on its own, and also runs the checks for paper
- * signatures, which `recordOutsideSignature` leaves to its caller.
+ * Records the signature of a receiving party outside the province, such as the ministry. Unlike
+ * `recordOutsideSignature`, this also validates and logs the signature as one made on paper. Use it when the signature
+ * is entered through its own form.
  */
 export async function recordCheckedOutsideSignature(
   tx: Tx,

@@ -81,8 +81,8 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     page: ({change}, t) => (change ? translateFormTexts('agreement.changeTerms', t) : {}),
     run: (tx, {id}, input, {version}) => setAgreementTerms(tx, id, {...input, version}),
     flash: 'agreement.said.settled',
-    // A correction cannot change the names, because they belong to the signatures and determine whether a second person
-    // must verify them.
+    // Hide the parties' names when correcting an agreement that was signed on paper. The names identify who signed, and
+    // decide whether a second person must verify the signatures, so this form must not change them.
     inCorrection: {
       load: async (ctx: Ctx) => ({...(await proposable(ctx)), change: null}),
       adapt: () => ({makerName: null, receiverName: null}),
@@ -223,7 +223,10 @@ async function wordingCallout({db}: Deps, {id, state}: AgreementWithUnitName, t:
   return (await findOpenAgreementChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
 }
 
-/** Adds the agreement's deviations from its cascaded indicators to a form's callout, above the links. */
+/**
+ * Adds warnings to a form's callout about indicators that differ from those passed down from the parent agreement. The
+ * warnings appear above the callout's links.
+ */
 async function withDeviations(
   {db}: Deps,
   {id}: AgreementWithUnitName,

@@ -52,8 +52,9 @@ import {formatAppraisalScore} from './share-card.page.ts'
 const appraisalRoutePattern = appraisalFormPath(':id')
 
 /**
- * Builds the form options that require a permission on the appraisal. The permission depends on the status, so it is
- * not checked in `load`: a user who submits a stale form is told that the appraisal has changed.
+ * Builds the form options that check a permission on the appraisal. The permission depends on the appraisal's status.
+ * Checking it in `load` would give a user with an outdated form 'forbidden' instead of 'the appraisal has changed', so
+ * it is checked later.
  */
 const requirePermissionOptions = (action: Action<'Appraisal'>) => ({
   requireOpen(row: AppraisalRow, ctx: Ctx) {

@@ -233,7 +233,7 @@ function buildAppraisalFacts({form, names}: AppraisalPageData, reader: PageReade
       note: form.refusalWitness && t('appraisal.refused', {witness: form.refusalWitness}),
     }),
   ]
-  // A missing appraiser is shown as missing. Other empty values are omitted, because the progress bar shows what is
-  // still to come.
+  // Omit the rows that have no value yet, because the progress bar already shows what is outstanding. The appraiser's
+  // row (index 1) is kept even if empty, so that a missing appraiser is noticed, unless the appraisal was imported.
   return facts.filter(({value}, at) => value !== null || (at === 1 && !isImportedAppraisal(form)))
 }

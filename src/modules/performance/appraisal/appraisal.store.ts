@@ -154,7 +154,8 @@ const isReadyForRelease = ({and, eb, not, exists, selectFrom}: ExpressionBuilder
   ])
 
 /**
- * Releases a round's pending imported results, and closes them at once because they are not acknowledged in Mukda.
+ * Marks a round's unreleased imported results as released. These results go straight to the final status
+ * 'acknowledged', because officials do not acknowledge an imported result in Mukda.
  * @returns The number of results released.
  */
 export async function markImportedResultsReleased(db: Writer, roundId: string, toldOn: string): Promise<number> {

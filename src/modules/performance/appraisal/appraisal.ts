@@ -27,8 +27,9 @@ export const grievanceSubject = 'AppraisalGrievance'
 type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore' | 'behaviourScore'>
 
 /**
- * Returns true if the result was imported. An imported result has only a total, and has the status 'reviewed' until it
- * is released. It then becomes 'acknowledged', so that no step is pending, but has no acknowledgement date.
+ * Returns true if the appraisal's total score was imported instead of being scored in Mukda. Before release, such an
+ * appraisal has the status 'reviewed' but no results or behaviour score. After release, it has the status
+ * 'acknowledged' but no acknowledgement date.
  */
 export const isImportedAppraisal = ({state, acknowledgedOn, resultsScore, behaviourScore}: Progress): boolean =>
   state === 'reviewed'

@@ -55,8 +55,8 @@ export const filedAppraisalResultHandlers: FiledResultHandlers = {
     if (score === null || problems.length > 0) throw invalid(problems)
     if (score !== form.score) {
       await assertCanEditAppraisal(tx, form)
-      // Clear the results and behaviour scores, which no longer add up to the total. The levels remain on the
-      // appraisal's segments.
+      // Clear the results and behaviour scores, which no longer add up to the corrected total. The ratings of
+      // individual indicators and competencies are kept.
       await appraisalResultEntity.change(
         tx,
         form,

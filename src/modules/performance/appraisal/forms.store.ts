@@ -115,8 +115,8 @@ export async function deleteAppraisalShares(db: Writer, ids: string[]): Promise<
 }
 
 /**
- * Divides an agreement score to give an appraisal level in hundredths. Only results on the scale from 1 to 5 match
- * appraisal levels.
+ * The divisor that converts an indicator's score in a performance agreement to an appraisal level in hundredths. The
+ * conversion applies only to indicators that are scored from 1 to 5.
  */
 const scoreToLevelDivisor = 1000
 

@@ -25,8 +25,9 @@ export async function hasDestroyedRound(db: Reader, fiscalYear: number): Promise
 export type ReleasedAppraisalsQuery = ReturnType<typeof selectReleasedAppraisals>
 
 /**
- * Builds the query for the competencies scored below the level expected of the position, or below `minLevel`. Only an
- * appraisal's last segment counts, because its appraiser may not read what an earlier appraiser wrote.
+ * Builds the query for the competencies scored below the level expected of the position, or below `minLevel`. If an
+ * official had several appraisers in the round, only the last appraiser's scores are used, because that appraiser may
+ * not read the earlier appraisers' scores.
  */
 export const selectCompetencyGaps = (forms: ReleasedAppraisalsQuery, minLevel: number) =>
   forms

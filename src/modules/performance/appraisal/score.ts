@@ -53,11 +53,17 @@ export function calculateAppraisalScores(
   return {resultsScore, behaviourScore, score}
 }
 
-/** The highest band whose lower limit the score reaches. */
+/**
+ * Returns the grade of the highest rating band whose minimum the score reaches, or null if there is none. `bands` must
+ * be sorted from highest to lowest.
+ */
 export const findGradeForScore = (score: number, bands: readonly {grade: string; from: number}[]): string | null =>
   bands.find(({from}) => score >= from)?.grade ?? null
 
-/** Scales weights so that they add up to 100 %. What is lost in rounding goes to the first ones. */
+/**
+ * Scales weights so that they add up to 100%. Each weight is rounded down, and the remainder is spread over the first
+ * weights in the list.
+ */
 export function normaliseWeights(weights: readonly number[]): number[] {
   const sum = weights.reduce((total, weight) => total + weight, 0)
   if (sum === 0) return weights.map(() => 0)

@@ -24,7 +24,10 @@ export const formatAppraisalScore = (score: number | null): string | null =>
 
 export type OfficialAndUnitNames = ReadonlyMap<string, string>
 
-/** The name of a superior, or of the office where the form names no person. */
+/**
+ * Returns the name of an appraiser or reviewer. If the appraisal names only a position, such as the governor, returns
+ * the title of that position.
+ */
 export const superiorName = (
   id: string | null,
   office: Office | null,

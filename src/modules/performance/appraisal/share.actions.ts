@@ -113,8 +113,8 @@ export async function saveAppraisalIndicators(
 }
 
 /**
- * Returns the event options that put an event in the appraisal's history, which more people may read than the result's
- * history.
+ * Returns the options that log an audit trail event under the appraisal instead of under its result. Users who may read
+ * the appraisal but not its scores can then see the event.
  */
 const appraisalEventOptions = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, unitId})
 

@@ -60,7 +60,10 @@ export function getLevelsMessagePrefix(
   return can(ability, 'assess', appraisalShareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
 }
 
-/** The form for levels from 1 to 5. Assessors also see how the official rated each item. */
+/**
+ * Builds the page on which each indicator and competency of an appraisal is rated from 1 to 5. An appraiser also sees
+ * the official's self-assessment of each item.
+ */
 export function appraisalLevelsPage(
   page: FormPage,
   record: AppraisalShareData & {reported: ReportedLevels},

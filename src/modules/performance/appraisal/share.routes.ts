@@ -58,8 +58,8 @@ function sharePage(
   reader: PageReader,
 ) {
   const {ability} = reader
-  // Users see the levels that they gave themselves. They see another appraiser's levels only if they may read the
-  // result.
+  // An appraiser always sees the scores of the segment that they appraise. Other users see the scores only if they may
+  // read the appraisal's result.
   const canSeeScores =
     can(ability, 'assess', appraisalShareSubject, share) || can(ability, 'read', appraisalResultSubject, form)
   const card = buildAppraisalShareCard(share, 2, {form, items, names}, canSeeScores, reader)

@@ -62,7 +62,7 @@ function chooseHeadOnDate(claims: readonly UnitHeadCandidate[], day: Day): strin
 const findUnitHead = ({heads}: Hierarchy, unitId: string, day: Day): string | null =>
   heads.get(unitId)?.find(({from, to}) => from <= day && day <= to)?.officialId ?? null
 
-/** The unit itself and those above it, up to the province. */
+/** Lists the IDs of a unit and of all the units above it in the reporting hierarchy, up to the province. */
 export function listReportingLineUnits({units}: Hierarchy, unitId: string): string[] {
   const above: string[] = []
   for (let at: string | null = unitId; at !== null && !above.includes(at); at = units.get(at)?.reportsToId ?? null)
@@ -88,8 +88,8 @@ export function listSuperiorsOnDate(
 }
 
 /**
- * Lists an official's superiors on `day`, replacing those who have since left with their successors. Only superiors
- * above those in `after`, who already have a step in the appraisal, are returned.
+ * Lists an official's superiors on `day`, replacing those who have since left with their successors. `after` names the
+ * superiors who already appraise or review this official; only superiors above them are returned.
  */
 export function listSuperiorsInOffice(
   hierarchy: Hierarchy,

@@ -119,7 +119,10 @@ export type AppraisalShareTable = {
   days: number
   assessorId: string | null
   assessorOffice: Office | null
-  /** 1 if HR named the assessor. Later changes in the register then do not replace them. */
+  /**
+   * 1 if HR assigned the appraiser by hand. Later changes of unit head in the personnel register then do not replace
+   * that appraiser.
+   */
   assigned: number
   /** The segment's status. A segment closed by importing a signed total score is 'scored' but has no `scoredAt`. */
   state: 'agreeing' | 'under-way' | 'scored'
@@ -149,8 +152,8 @@ export type UnitAssessorTable = Recorded & {
 }
 
 /**
- * An indicator or competency by which a share is judged. The weights of each kind add up to 10000. `score` and
- * `selfScore` are levels from 1 to 5, in hundredths.
+ * An indicator or competency that is rated in one segment of an appraisal. Within a segment, the indicator weights and
+ * the competency weights each add up to 10000 (100%). `score` and `selfScore` are levels from 1 to 5, in hundredths.
  */
 export type AppraisalItemTable = {
   id: string

@@ -89,7 +89,7 @@ export function appraisalsToAssessPage(
   return tasksPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
 }
 
-/** The link to the next person the reader has to assess. */
+/** Builds the hyperlink to the next official whom the user has to appraise. Returns null if there is none. */
 export const buildNextAppraiseeLink = (next: AppraisalShareRow | undefined) =>
   next ? {name: fullName(next), href: appraisalSharePath(next)} : null
 
@@ -117,7 +117,10 @@ export function appraisalsToReviewPage(found: readonly AppraisalRow[], after: st
   )
 }
 
-/** The button that agrees to every form on the page, provided none has changed since it was shown. */
+/**
+ * Builds the button with which a reviewer agrees to all appraisals on the page, provided that they have not changed
+ * since the page was shown.
+ */
 const agreeButton = (shown: readonly AppraisalRow[], {t}: PageReader) =>
   shown.length < 2
     ? null

@@ -70,8 +70,9 @@ const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'en
   state === 'agreeing' || (state === 'under-way' && endsOn <= today)
 
 /**
- * Finds the next segment for an appraiser who has dealt with the given segments. It awaits the step just completed:
- * scoring, or agreeing on indicators. Returns undefined while the given segments still await the appraiser.
+ * Finds the appraisal segment that an appraiser should work on after finishing `shares`. After scoring, this is another
+ * segment to score; after finalising indicators, another segment whose indicators need finalising. Returns undefined if
+ * the appraiser still has work to do on `shares`.
  */
 export async function findNextShareToAssess(
   db: Reader,

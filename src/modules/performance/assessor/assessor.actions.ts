@@ -41,8 +41,8 @@ export const shareAssessorFields = {assessor, reason}
 type Assignment = {assessor: Assessor; reason: string; version: number}
 
 /**
- * Finds an official by name; if several have it, the number of their post tells them apart.
- * @throws Refusal invalid at `assessor`: nobody has that name, or several do
+ * Finds an official by name. Officials who share a name are distinguished by their position number.
+ * @throws Refusal invalid on `assessor` if no official or several officials match.
  */
 async function requireOfficialIdByName(db: Reader, unitId: string, typed: string): Promise<string> {
   const provinceId = await provinceOfUnit(db, unitId)
@@ -169,7 +169,7 @@ export async function assignUnitAssessor(tx: Tx, input: UnitAssessorInput): Prom
   await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
 }
 
-/** Heads of units who would end up assessing each other. */
+/** Returns the IDs of the unit heads who would end up appraising each other. */
 async function findHeadsInCycles(db: Reader, hierarchy: AppraisalHierarchy, day: string): Promise<Set<string>> {
   const heads = [...new Set([...hierarchy.heads.values()].flatMap((spans) => spans.map(({officialId}) => officialId)))]
   const units = await loadUnitIdsByOfficial(db, heads)

@@ -12,8 +12,8 @@ export type CalibrationRoundSelection = {
   round: CalibrationRound | null
   rounds: readonly CalibrationRound[]
   /**
-   * Whether the reader may see the scores of the whole round, as the screening committee does. Others see those of
-   * their offices.
+   * True if the user may see every score in the round, as members of the screening committee may. Otherwise the user
+   * sees at most the scores of their own offices.
    */
   screens: boolean
 }

@@ -27,9 +27,10 @@ type CascadeInput = {agreements: readonly string[]; weight: number}
 const stripWhitespace = (name: string): string => name.replace(/\s/g, '')
 
 /**
- * Adds the indicator to each of the agreements with this weight. An agreement that already has an indicator of that
- * name keeps it and is linked to the higher one. Targets are copied if the scale is the same.
- * @throws Refusal not-found, forbidden, conflict; invalid at `weight`: the weights would exceed 100
+ * Copies an indicator into each of the chosen lower-level agreements, with the given weight. If an agreement already
+ * has an indicator of that name, that indicator is linked to the higher-level indicator instead. Targets are copied if
+ * the scoring scale is the same.
+ * @throws Refusal not-found, forbidden or conflict; invalid on `weight` if an agreement's weights would exceed 100.
  */
 export async function cascadeIndicator(tx: Tx, indicatorId: string, {agreements, weight}: CascadeInput): Promise<void> {
   const parent = await findVisibleIndicator(tx.db, tx.ability, indicatorId)

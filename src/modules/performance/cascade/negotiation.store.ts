@@ -18,7 +18,10 @@ export async function saveCascadedWeight(
   await db.insertInto('askedIndicator').values({agreementId, parentId, weight}).execute()
 }
 
-/** Reads the terms of the change that is under way, or else those of the agreement itself. */
+/**
+ * Loads an agreement and its indicators as proposed in a pending change request. If no change is pending, loads the
+ * current agreement.
+ */
 async function loadProposedTerms(db: Reader, id: string): Promise<ProposedAgreementTerms | null> {
   const agreement = await agreementById(db, id)
   if (!agreement || agreement.state === 'cancelled') return null

@@ -51,7 +51,8 @@ function compareTargets(
   if (cascaded.direction !== 'yes-no' && parseYearlyTargets(cascaded).length === 0) return []
   const year = compare(fullYearPeriod)
   const periods = parseAgreementPeriods(agreement).filter((period) => period < fullYearPeriod)
-  // A period that has the year's targets on both sides would only repeat the year's row.
+  // Omit a reporting period whose requested and offered targets both equal the annual ones, because its row would only
+  // repeat the annual comparison.
   return [year, ...periods.map(compare).filter((term) => term.asked !== year.asked || term.offered !== year.offered)]
 }
 

@@ -103,8 +103,9 @@ export const calculateRollUpByMethod = (
 ) => calculateRollUps(indicator, carriers).find(({rollUp}) => rollUp === method)
 
 /**
- * Lists the cascaded results that a parent's result does not reflect: either the roll-up omitted them, or no roll-up
- * method gives the value entered.
+ * Lists the results of lower-level agreements that are missing from the parent indicator's result. A result is missing
+ * if it could not be included in the combined figure, or if the value entered for the parent is not the sum, mean or
+ * weighted mean of the lower-level results.
  */
 export function findUnreflectedResults(
   indicator: IndicatorTable,

@@ -1,4 +1,5 @@
-// What an amended closing sheet and its notices say about the approved edition that they replace.
+// Builds the text with which an amended year-end score sheet, and its notices to agencies, refer to the previously
+// approved scores.
 import type {Reader} from '#core'
 import {type DocumentBody, markAmendment, toDocumentBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'

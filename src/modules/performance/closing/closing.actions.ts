@@ -38,8 +38,10 @@ function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previ
 }
 
 /**
- * Proposes the scores as they stand, and freezes them with their notices. After an approval this is an amendment, and
- * `note` must give the reason. @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
+ * Submits the agencies' year-end scores for approval, and stores a snapshot of each score and result notice. If the
+ * year's scores were approved before, the request is an amendment and `note` must give the reason.
+ * @returns The ID of the approval request.
+ * @throws Refusal not-found, forbidden, invalid or conflict.
  */
 export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
   const closing = await agreementClosings.lockForUpdate(tx, id, 'propose', null)
@@ -78,7 +80,10 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
   return decisionId
 }
 
-/** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
+/**
+ * Finds the approval of a year-end score sheet that was signed on paper and entered later.
+ * @throws Refusal conflict if an amendment has followed that approval.
+ */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const closing = await agreementClosings.locked(tx, entry.subjectId, null)
   return {closing, ...findPaperApproval(await readClosingRequests(tx.db, closing.id), entry)}

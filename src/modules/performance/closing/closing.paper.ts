@@ -25,7 +25,10 @@ export const buildNoticeSheet = (
   date: signedOn ? formatDay(signedOn, 'th', 'long') : null,
 })
 
-/** Reads a notice as it was frozen, with the signature that approved its closing sheet. */
+/**
+ * Loads the stored copy of the notice that informs an agency of its final score, with the signature of the person who
+ * approved the year's scores.
+ */
 export async function readSignedNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
   const frozen = (await readFrozenNotices(db, decisionId)).find((row) => row.agreementId === agreementId)
   const step = (await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
@@ -47,7 +50,8 @@ export const closingApproval: ApprovalKind = {
   href: closingPath,
   draw: buildClosingRequest,
   propose: proposeAgreementClosing,
-  // The wording stays editable after an approval, because it is then the wording of the next amendment.
+  // The text of the year-end score sheet stays editable after approval. Such edits apply to the next amendment of the
+  // sheet.
   async requireAuthor(_, db, {ability}, id) {
     const {unitId} = await agreementClosings.require(db, ability, id, 'propose')
     return {record: {subject: closingSubject, subjectId: id, unitId}, href: closingPath(id), stage: 'draft'}

@@ -57,7 +57,10 @@ const noticesSince = cachedQuery((db: Reader, {rows, since}: {rows: SqlCondition
     .orderBy('finalScore.decisionId', 'desc'),
 )
 
-/** Reads the notices approved since a day for the agreements on which the reader may report, latest first. */
+/**
+ * Lists the final-score notices approved since a date, latest first, for the agreements whose results the user may
+ * report.
+ */
 export const readRecentNotices = (db: Reader, ability: Ability, since: Day) =>
   noticesSince(db, {rows: visible(ability, 'report', 'Agreement', 'agreement'), since})
 

@@ -53,7 +53,10 @@ async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promis
   }))
 }
 
-/** Reminds the province's HR of last fiscal year's closing sheet, and tells an agency that its notice is ready. */
+/**
+ * Returns the tasks about year-end agreement scores. The province's HR is reminded to submit last fiscal year's scores
+ * for approval, and an agency is informed that the notice of its final score is ready.
+ */
 export const closingTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const unitId = canSome(ability, 'propose', closingSubject) ? await findRootUnitId(db) : null

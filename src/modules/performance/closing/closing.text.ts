@@ -142,8 +142,8 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
   const {approved} = await readClosingRequests(db, id)
-  // The reference to the replaced version is frozen with the request. An older request frozen without that reference
-  // must keep its original text.
+  // An amendment names the approval that it replaces, and that reference is stored on submission. Older requests were
+  // stored without the reference, and it must not be added to their text now.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
@@ -163,7 +163,8 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
     ),
     optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
   })
-  // The amendment number is frozen, so that a request's own approval does not increase it.
+  // The amendment number is the count of earlier approvals. It is stored on submission, because the count rises once
+  // this request is itself approved.
   const amendment = freezeName('amendment', String(approved.length))
   const title = markAmendment(closingTitle(closing), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}

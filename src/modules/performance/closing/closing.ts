@@ -23,7 +23,10 @@ declare module '#core' {
   }
   interface Database {
     agreementClosing: AgreementClosing
-    /** An agreement's score and `AgencyResultNotice` (as JSON), frozen with the request. They count once that request is approved. */
+    /**
+     * A snapshot of an agreement's score and its `AgencyResultNotice` (as JSON), taken when the year's scores are
+     * submitted for approval. The snapshot becomes the final score once the request is approved.
+     */
     finalScore: {agreementId: string; decisionId: string; score: number | null; notice: string}
   }
 }

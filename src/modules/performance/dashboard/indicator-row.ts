@@ -49,8 +49,8 @@ const tones = {
 } as const satisfies Record<IndicatorStatus, string>
 
 /**
- * Describes the weak last result of an indicator that is also overdue, because its status shows only that it is
- * overdue. Returns null otherwise.
+ * Returns a note for an overdue indicator whose last reported result was behind target or had no data. The status
+ * 'overdue' alone would hide that fact. Returns null for other indicators.
  */
 const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Translate): string | null =>
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null

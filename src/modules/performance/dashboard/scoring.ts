@@ -88,18 +88,27 @@ export type ScoredAgreement = {
   measured: MeasuredIndicator[]
   /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
   score: number | null
-  /** The score of the latest sent results, as HR has assessed them and by the targets that hold now. */
+  /**
+   * The score calculated from the latest submitted results against the current targets. Where HR has assessed a
+   * different value from the one reported, HR's value is used.
+   */
   calculatedScore: number | null
   final: FinalScore | null
   /** Whether the records now give another score than the signed closing sheet. */
   isChangedSinceClosing: boolean
-  /** The period to name beside `score`. It is null if the latest report no longer gives the signed score. */
+  /**
+   * The reporting period, in months, that is displayed beside `score`. It is null if the approved year-end score
+   * differs from the score calculated from the latest report.
+   */
   scorePeriod: number | null
   /** The latest period whose report was sent, in months. */
   period: number | null
   verification: VerificationState
   outdated: OutdatedReport | null
-  /** The score in the submitted report. A signed change may have rescored the results since. */
+  /**
+   * The agreement's score at the time when its report was submitted. The current score can differ if the agreement has
+   * been amended since.
+   */
   sentScore: number | null
   /** The total weight of the indicators reported as not due yet. */
   notDue: number

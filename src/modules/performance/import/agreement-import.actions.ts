@@ -64,8 +64,8 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Impo
   return {
     office,
     from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},
-    // The form's name includes the scale, because a field such as the second target is a different column on each
-    // scale.
+    // The name of the import layout includes the scoring scale, because the target columns differ between scales. For
+    // example, the second target is level 2 on one scale and 75 points on the other.
     form: {
       name: draft ? `indicators:${draft.agreement.scale}` : 'results',
       columns: [...columns, ...(draft ? [] : fractionColumns), ...dashboardColumns],

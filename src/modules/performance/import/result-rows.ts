@@ -33,8 +33,9 @@ function normaliseYesNo(text: string): string {
 }
 
 /**
- * Parses a row's numerator and denominator. `parts` is null if they are empty or unchanged, because a template shows
- * both the value and its parts, and whichever the user edited counts.
+ * Parses a row's numerator and denominator. The workbook is prefilled with both the result and these two figures, and
+ * the user may edit either. `parts` is therefore null if the two figures are empty or unchanged, so that the result
+ * cell is used instead.
  */
 function changedParts({values}: TableRow, known: ResultGridRow | undefined) {
   const fraction = known && parseIndicatorFraction(known.indicator)

@@ -1,4 +1,5 @@
-// HR's assessment of a reported result. The reported figure stays, and the assessed figure counts.
+// HR can assess an indicator's result at a different value from the one reported. Both values are stored, and scores
+// use HR's value.
 import type {IndicatorResultTable} from '../tables.ts'
 import {indicatorResultPath} from './result.ts'
 
@@ -7,7 +8,7 @@ type Figures = Pick<IndicatorResultTable, 'value' | 'score' | 'assessedValue' | 
 export const resultAssessmentPath = (indicatorId: string, period: string | number): string =>
   `${indicatorResultPath(indicatorId, period)}/assessment`
 
-/** Returns a result with the value and score that count: the assessed ones, or else the reported ones. */
+/** Returns an indicator result in which HR's assessed value and score, if present, replace the reported ones. */
 export const withAssessedFigures = <Result extends Figures>(result: Result): Result => ({
   ...result,
   value: result.assessedValue ?? result.value,

@@ -170,8 +170,9 @@ async function saveChanged(
 }
 
 /**
- * Changes the official responsible for an indicator. The owner is not a signed term, so no new version is needed. An
- * open change is updated too, or signing it would restore the former owner.
+ * Changes the official responsible for an indicator. This needs no new signed version of the agreement. If an amendment
+ * is pending, its copy of the indicator is updated too; otherwise signing the amendment would restore the former
+ * official.
  */
 export async function reassignIndicatorOwner(
   tx: Tx,
@@ -203,8 +204,8 @@ export async function removeIndicator(tx: Tx, agreementId: string, id: string, v
     draft,
     draft.indicators.filter((each) => each !== row),
   )
-  // If HR removes a cascaded indicator, the cascade itself is withdrawn. If the agreement's own party removes it, the
-  // omission shows as a deviation.
+  // This indicator may have been assigned from a higher agreement. If HR removes it, the assignment is deleted too. If
+  // the agreement's own party removes it, the assignment stays, and the missing indicator is listed as a deviation.
   if (row.parentId && can(tx.ability, 'verify', 'Agreement', draft.agreement))
     await deleteCascadedWeight(tx.db, agreementId, row.parentId)
   agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicatorEvents.fieldsOf(row)})

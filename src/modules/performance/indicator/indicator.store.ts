@@ -9,8 +9,8 @@ import type {IndicatorTable} from '../tables.ts'
 import {fractionText, periodTargetsText} from './measurement.ts'
 
 /**
- * Describes indicators for the audit trail. `saveDraftIndicators` writes the rows, because a signed agreement's draft
- * indicators are stored in its change instead.
+ * Defines how indicators appear in audit trail events. Do not write rows with this object: use `saveDraftIndicators`,
+ * because edits to a signed agreement are stored in its pending amendment instead of the indicator table.
  */
 export const indicatorEvents = withEvents('indicator', {
   subject: agreementSubject,

@@ -64,11 +64,12 @@ export async function recordIndicatorResult(
     denominator = basis.denominator,
     rollUp = basis.rollUp,
   } = (indicator.rollUp && row.offer) || input
-  // HR's assessment outlasts a corrected figure, but a result that is not due has nothing to assess.
+  // The value that HR assessed is kept when the reported figure is corrected. It is cleared only if the result is now
+  // marked as not due yet.
   const assessment = input.notDue ? {assessedValue: null, assessedScore: null, assessmentReason: null} : {}
   const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note, ...assessment}
-  // The event always includes the score, because that field makes the history hide the note from users who may not see
-  // drafts.
+  // Always include `score` in the event. The history page uses that field to recognise events whose note must be hidden
+  // from users who may not see draft results.
   const after = {
     indicator: indicator.name,
     period,

@@ -52,8 +52,8 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
       const result = results.find((row) => row.period === period)
       const {rows} = await loadResultGrid(deps.db, agreement, Number.isInteger(period) ? period : 0)
       const mayWait = rows.some((row) => row.indicator.id === indicator.id && row.mayWait && !isRollUpMandatory(row))
-      // Keep the 'not due' field if it is stored or submitted although not allowed, so that it is rejected rather than
-      // treated as 'no data'.
+      // Include the 'not due yet' checkbox whenever it is stored or submitted, even in a period that does not allow it.
+      // Validation then rejects the checkbox; otherwise the empty result would be saved as 'no data'.
       const hasNotDue = mayWait || result?.score === null || Boolean(ctx.state.body?.notDue)
       return {indicator, agreement, period, results, result, hasNotDue}
     },
@@ -83,8 +83,9 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
       listImplausibleResultWarnings(indicator, period, input, results),
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
-      // This check is not in `load`, so that an API client that posts a result to an unsigned agreement, which has no
-      // reports yet, gets the real reason instead of not-found.
+      // Check that the period exists here rather than in `load`, which also runs for submissions. An unsigned agreement
+      // has no periods yet, and an API client that posts a result should be told that the agreement is unsigned instead
+      // of getting not-found.
       if (!(await listAgreementReports(deps.db, record.agreement.id)).some(({period}) => period === record.period))
         throw notFound()
       return buildResultFormHeader(record, {ability: ctx.state.caller.ability, t})

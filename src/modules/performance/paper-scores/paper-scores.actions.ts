@@ -116,8 +116,9 @@ const noSuperiors = {
 }
 
 /**
- * Returns who may sign a list of scores on paper, allowing for a list from the screening committee. If the list
- * includes the entering user's own score, the second person sees only that score for verification.
+ * Returns the rules on who may sign a paper list of appraisal scores, which may also come from the screening committee.
+ * If the list includes the score of the user who enters it, a second user must verify the entry and is shown only that
+ * score.
  */
 async function loadScoresSigningPolicy(
   typing: RecordingContext,
@@ -182,8 +183,8 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
   return {
     exists: scorings.length > 0,
     /**
-     * Returns true if a round will import this official's score. An appraisal already scored in Mukda with the same
-     * total is skipped, so it keeps its reviews and is released as usual.
+     * Returns true if an appraisal round will import this official's score. Returns false if the official was already
+     * given the same total in Mukda, so that the appraisal keeps its reviews and is released as usual.
      */
     takes(officialId: string, score: number) {
       const scoring = scoringFor(officialId)
@@ -277,7 +278,8 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
   if (!isImportedAppraisal(form)) throw conflict('paperScores.problem.notFromPaper')
   const own = await listAppraisalShares(tx.db, id)
   if (own.length > 0) {
-    // The total may have replaced scores that were given on screen. Their levels stay for the assessor to send again.
+    // The imported total may have replaced ratings entered in Mukda. Those ratings are kept, so that the appraiser can
+    // submit them again.
     const reopened = {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0} as const
     const closedByTotal = own.filter(({scoredAt}) => scoredAt === null)
     for (const share of closedByTotal.length > 0 ? closedByTotal : own)

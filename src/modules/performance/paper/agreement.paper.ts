@@ -60,7 +60,10 @@ async function withActualSigners(db: Reader, agreement: AgreementTable): Promise
   return signed
 }
 
-/** Returns the request that froze the clauses. A later change of the indicators leaves the clauses as they were signed. */
+/**
+ * Returns the approval request that holds the snapshot of the agreement's clauses. Amending the indicators later does
+ * not change the signed clauses.
+ */
 async function freezingRequestId(db: Reader, {id, state, decisionId}: AgreementTable) {
   if (state === 'draft') return null
   return state === 'proposed' ? (await findOpenDecision(db, agreementSubject, id))?.id : decisionId

@@ -30,8 +30,9 @@ import {type AgreementWithIndicators, buildAgreementPartyKey, findMissingIndicat
 const ownerIds = (agreement?: AgreementWithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
 /**
- * Plans the renewal of last year's agreements, including updated parties and indicator owners for existing drafts,
- * because drafts are made in August and staff move in October.
+ * Works out which of last year's agreements need a draft for the new year, and which existing drafts need new
+ * signatories or indicator owners. Existing drafts can be out of date, because they are made in August and staff move
+ * in October.
  */
 export async function planAgreementRenewals(deps: Deps, db: Reader, ability: Ability, year: number) {
   const today = deps.clock.today()
@@ -104,8 +105,8 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
 }
 
 /**
- * Assigns a successor to next year's ownerless copies of an indicator. The copies omitted the departing owner, so that
- * owner's handover does not list them.
+ * Makes a departing official's successor the owner of next year's copies of an indicator. Those copies were created
+ * without an owner because the official was leaving, so they do not appear in the official's handover list.
  */
 export async function reassignIndicatorCopies(
   tx: Tx,
@@ -186,7 +187,8 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
     const {agreement} = child
     const isOpen = agreement.state === 'draft' && can(tx.ability, 'draft', 'Agreement', agreement)
     if (!isOpen || !isLowerAgreementLevel(agreement.level, parent.agreement.level)) continue
-    // Mark the child as linked, because after a merger two of last year's indicators can map to it.
+    // Set the parent in memory too, so that the indicator is not linked twice. After two units merge, two of last
+    // year's indicators can correspond to the same new indicator.
     child.parentId = parent.id
     const draft = await lockAgreementDraft(tx, agreement.id)
     const linked = {...orNotFound(draft.indicators.find((row) => row.id === child.id)), parentId: parent.id}

@@ -32,8 +32,8 @@ function buildRowFields(row: ResultGridRow | undefined): Fields {
   const blank = row && isRollUpMandatory(row) ? null : 'agreement.grid.typed'
   const rollUp = field.select(rollUpMethods, 'agreement.rollUp', {optional: true, blank, options})
   const cells = {
-    // Keep parsing the roll-up field even when no roll-up is on offer, so that submitting a stale choice gives an
-    // error.
+    // Parse the roll-up field even if the lower agreements' results can no longer be combined. A user who submits the
+    // choice from an outdated page then gets an error.
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
     ...(fraction && fractionFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,

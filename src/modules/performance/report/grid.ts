@@ -34,7 +34,10 @@ export type ResultGridRow = IndicatorProgress & {
   mayWait: boolean
 }
 
-/** Returns true if the agreed roll-up method yields a value, in which case no other value may be entered. */
+/**
+ * Returns true if the indicator's result must be the figure combined from lower-level agreements. That is so when the
+ * agreement specifies how to combine their results and a combined figure is available.
+ */
 export const isRollUpMandatory = ({indicator, offer}: ResultGridRow): boolean => Boolean(indicator.rollUp && offer)
 
 /** The results grid of one period. `results` holds the results of all periods, for comparison. */
@@ -76,8 +79,8 @@ export function buildResultGrid(
       mayWait,
     }
   })
-  // The grid's version is the agreement's edition plus the results' versions. None of them ever decreases, so any
-  // change alters the sum.
+  // To detect concurrent edits, add the agreement's edition number to the version numbers of the period's results.
+  // These numbers only increase, so any edit changes the sum.
   const version = results.reduce((sum, row) => sum + (row.period === period ? row.version : 0), edition)
   return {period, rows, results, version}
 }

@@ -1,5 +1,5 @@
-// Detects outdated reports. A submitted report's figures are deliberately frozen, so they are compared with the lower
-// agreements' current results before display.
+// Detects outdated reports. A submitted report stores a snapshot of its figures. The report is outdated if the
+// lower-level results behind those figures have changed since.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {

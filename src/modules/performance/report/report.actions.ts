@@ -158,8 +158,8 @@ export async function recordAgreementReportFromLetter(
 export const agreementReportPaperAct: PaperAct = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
-  // Recording one's own report counts as a personal matter, because the letter's date decides whether the report was
-  // late.
+  // Flag a conflict of interest if the user enters the paper report on their own agreement, because the date that they
+  // enter decides whether the report was late.
   async power(typing, on) {
     const power = await loadMakerSigningPolicy(typing, on)
     return {...power, isOwnMatter: isOwnMatter(typing.actor, await loadAgreementInterests(typing, on.subjectId))}

@@ -127,7 +127,10 @@ const hasOverdue = createRowPrecheck((db, today) =>
   selectOverdueReports(db, sqlTrue, today).select(['agreement.officialId', 'agreement.unitId']),
 )
 
-/** How many overdue reports the reader may send (or read), how many of them were returned, and the id of one agreement they belong to. */
+/**
+ * Counts the overdue reports that the user may submit or read, depending on `may`. Also returns how many of those
+ * reports were returned for correction, and the ID of one affected agreement.
+ */
 export async function countOverdueAgreementReports(
   db: Reader,
   ability: Ability,
@@ -140,7 +143,7 @@ export async function countOverdueAgreementReports(
   return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
 
-/** Returns the party's name, the unit's name and the fiscal year of each agreement, from which Today builds a title. */
+/** Loads the party's name, the unit's name and the fiscal year of each agreement, for task titles on the Today page. */
 export const agreementNames = (db: Reader, ids: string[]) =>
   db
     .selectFrom('agreement')

@@ -19,8 +19,9 @@ export const agreementReportPath = (id: string, period: string | number): string
 type Values = Record<string, number | null>
 
 /**
- * A snapshot of an indicator's cascaded results at submission. `of` is their number. `values` holds those included and
- * `unaccounted` those not reflected in the result, both by indicator ID.
+ * A snapshot of the lower-level results behind an indicator, taken when its report is submitted. `of` is the number of
+ * lower-level indicators. `values` holds the results that can be combined, and `unaccounted` holds the results that the
+ * reported figure does not reflect. Both are keyed by indicator ID.
  */
 type Sources = {of: number; values: Values; unaccounted?: Values}
 
@@ -67,7 +68,10 @@ export const getReportProgress = (
 export const calculatePeriodScore = (rows: readonly IndicatorProgress[]) =>
   calculateWeightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
 
-/** Returns the score that counts for a sent report, if an assessment or a signed change makes it differ from the reported one. */
+/**
+ * Formats the current score of a submitted report if that score has changed since submission, because HR assessed a
+ * result differently or the agreement was amended. Otherwise returns null.
+ */
 export function formatRevisedScore(
   report: AgreementReportTable,
   indicators: readonly IndicatorTable[],

@@ -38,8 +38,8 @@ export async function loadAppraisalRoundsEndingOn(db: Reader, provinceId: string
 }
 
 /**
- * The scores that count for pay: results that were released, and signed totals that wait for the screening. A score
- * that superiors are still reviewing may change, and does not count.
+ * Loads the appraisal scores on which salary increases are based: released results, and totals imported from signed
+ * paper lists that await the screening committee. Scores still under review are excluded, because they may change.
  */
 export async function loadScoresForSalaryIncrease(
   db: Reader,
@@ -58,7 +58,10 @@ export async function loadScoresForSalaryIncrease(
   )
 }
 
-/** Returns the total on an official's form in these rounds, if this reader can replace it by a signed total. */
+/**
+ * Returns an official's total appraisal score in these rounds, if the user may overwrite it with a score from a signed
+ * paper list.
+ */
 export async function findReplaceableScore(
   db: Reader,
   ability: Ability,
@@ -77,8 +80,8 @@ export async function findReplaceableScore(
 }
 
 /**
- * Returns the IDs of the officials who have an appraisal in these rounds, and whose top ratings those rounds therefore
- * publish.
+ * Returns the IDs of the officials who have an appraisal in these rounds. If such an official has a top rating, the
+ * appraisal round's own announcement publishes their name.
  */
 export async function listAppraisedOfficialIds(db: Reader, roundIds: readonly string[]): Promise<Set<string>> {
   const rows = await db

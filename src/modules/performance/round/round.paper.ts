@@ -97,7 +97,8 @@ async function buildRoundRequest(
   const {say, usedNames} = createNameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people, citation} = getRoundScheme(round)
-  // Older requests were submitted with the citation at the end, and must still match their frozen text.
+  // Announcements used to cite their legal source at the end instead of in the opening. An announcement submitted back
+  // then keeps that layout, so that it still matches the text stored with its approval request.
   const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
   // Older requests used civil service terminology for every staff category, and must keep that wording.
   const usesCivilServiceTerms =

@@ -15,8 +15,9 @@ import {
 } from './departure.ts'
 
 /**
- * Builds the query for the entries of issued orders that have not yet taken effect. It omits secret orders, which count
- * only once the file shows them, and orders that a later order will undo.
+ * Builds the query for the lines of issued personnel orders that have not yet taken effect. It omits orders that a
+ * later order will undo. It also omits secret orders, which are ignored until they have been applied to the personnel
+ * file.
  */
 export const selectPendingOrderLines = (db: Reader) =>
   db
@@ -126,8 +127,9 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
 type Ids = readonly (string | null)[]
 
 /**
- * Loads the posting and status timelines of officials, and returns a lookup by ID. Plans and new documents use
- * `expected`. Existing responsibilities end according to the file alone, and roles also end at retirement age.
+ * Loads the history of officials' postings and statuses, and returns a lookup by official ID. For plans and new
+ * documents, pass `expected`, which includes pending orders and retirement by age. Existing responsibilities end only
+ * on dates recorded in the personnel file; user roles also end at retirement age.
  */
 export async function loadServiceTimelines(db: Reader, officialIds: Ids, certainty: keyof typeof certainties) {
   const rows: Row[] = []

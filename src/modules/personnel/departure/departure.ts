@@ -5,8 +5,8 @@ import {isDepartedStatus, offDutyStatuses} from '../official/official-status.ts'
 import type {Unit} from '../unit/unit.ts'
 
 /**
- * A dated change in a personnel file. A null `day` means valid from the beginning, as in an overwritten file, where
- * only the date of recording is known.
+ * A change of posting or status in a personnel file. `day` is null if the change has no effective date, for example
+ * because the old value was simply overwritten. Only the date of recording is then known.
  */
 type Change = {day: Day | null; recordedOn: Day}
 export type TimelinePosting = Change & Record<'unitId' | 'parentId' | 'grandparentId' | 'closedOn', string | null>
@@ -22,8 +22,8 @@ export type ServiceTimeline = {
 }
 
 /**
- * An official's departure. `day` is the first day away and `until` the date of return. `isFinal` is true if the
- * official can keep no responsibilities.
+ * An official's exit from service or move to another office. `day` is the first day away and `until` the date of
+ * return. `isFinal` is true if all of the official's responsibilities must be handed over.
  */
 export type Departure = {day: Day; isFinal: boolean; until?: Day; isUndated?: boolean}
 
@@ -93,8 +93,8 @@ export const hasLeftPermanently = (timeline: ServiceTimeline, on: Day): boolean 
   isOutOfServiceOn(timeline, on) && !findExitOnDate(timeline, on)?.until
 
 /**
- * Returns the date on which an official assigned to a record leaves or moves, or null. It allows for an official who
- * was assigned before arriving.
+ * Returns the date on which an official who is assigned to a record leaves the service or moves away, or null. An
+ * official may be assigned before joining the office; that arrival is not treated as a departure.
  */
 export function findDepartureDate(timeline: ServiceTimeline, moveFilter: MoveFilter): Day | null {
   const exit = listServiceExits(timeline).find(
@@ -108,7 +108,8 @@ export function findDepartureDate(timeline: ServiceTimeline, moveFilter: MoveFil
  * ignored.
  */
 export function findLastDayInUnit(timeline: ServiceTimeline, unitId: string | null): Day | null {
-  // If the file no longer shows any posting in the unit, only the date on which it was overwritten is known.
+  // Ignore the first posting's start date. If that posting was overwritten with another unit, its start date does not
+  // say when the official left this unit; only the date of the edit is known.
   const postings = timeline.postings.map((posting, at) => (at === 0 ? {...posting, day: null} : posting))
   const away = findAbsences(postings, (posting) => unitId !== null && posting.unitId !== unitId)
   const day = earliest(findPermanentDeparture(listServiceExits(timeline))?.day, findPermanentDeparture(away)?.day)

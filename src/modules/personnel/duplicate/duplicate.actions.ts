@@ -95,8 +95,9 @@ export function calculateMergedFile(
     const first = validIn(present, kind).map((row) =>
       backOn && row.validFrom === null ? {...row, id: newId(), validFrom: backOn, recordedAt: times.now} : row,
     )
-    // After a return, rows written by orders get no priority, because an order may have ended the earlier service on
-    // the very date of the return.
+    // When both files have a row for one date, the row written by a personnel order normally wins. This does not apply
+    // to an official who returned to service, because the order that ended the earlier service may bear the date of the
+    // return.
     return pickOneRowPerDate([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
   const next = buildCurrentOfficialRow(
@@ -129,8 +130,9 @@ const probation = ['onProbationSince', 'probationEvaluations', 'probationExtende
 const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as const
 
 /**
- * Merges the undated fields of two files. Identity comes from the `kept` file and service details from the `present`
- * file, with empty values filled from `second`.
+ * Merges the fields of two personnel files that have no history of dated values. Identity comes from `kept`, the
+ * surviving file. Service details come from `present`, the file for the current period of service, and its empty values
+ * are filled from `second`.
  */
 function mergeUndatedFields(
   kept: OfficialRow,

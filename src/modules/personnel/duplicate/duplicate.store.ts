@@ -95,8 +95,8 @@ export const formerFileById = (db: Reader, id: string) => rowById(db, 'formerFil
 type Row = Record<string, unknown>
 
 /**
- * The rows that prevent a merger or voiding (`refused`), and those that it deletes (`dropped`). References in the
- * `cleared` and `uncleared` groups, which may be secret, never appear.
+ * The database rows that prevent merging or voiding a personnel file (`refused`), and the rows that would be deleted
+ * (`dropped`). References from records that may be secret are never listed.
  */
 export type FileClosureObstacles = {
   refused: {group: OfficialReference['group']; why: 'both' | 'appendOnly' | 'used'}[]

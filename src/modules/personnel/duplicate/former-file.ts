@@ -46,7 +46,10 @@ export const formerFiles = entity('formerFile', {
   page: {label: 'duplicate.former.one', href: formerFilePath},
 })
 
-/** The national ids of merged and voided files, and those that were corrected. Only the trail still has them. */
+/**
+ * Loads the national ID numbers that belonged to merged or voided personnel files, or were replaced by a correction.
+ * They are read from the audit trail, the only place that still has them.
+ */
 export async function formerNationalIds(db: Reader, keys: Pick<Keys, 'field'>): Promise<Set<string>> {
   const types = ['personnel.official.closed', 'personnel.official.corrected']
   const sealed = await listFormerFieldValues(db, 'Official', types, 'nationalId')

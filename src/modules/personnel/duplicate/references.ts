@@ -25,7 +25,10 @@ type ConflictPolicy<T extends TableName> = {
    * if its file is voided.
    */
   unfinished?: Partial<Database[T]>
-  /** The rows can be neither changed nor deleted, so a file that has one must be the survivor. */
+  /**
+   * Set if the table's rows can be neither changed nor deleted. When two personnel files are merged, the file with such
+   * a row must be the one that is kept.
+   */
   appendOnly?: true
 }
 
@@ -132,11 +135,13 @@ export const unchangedOfficialReferences: SilentReference[] = [
   {table: 'followUp'},
   {table: 'event', column: 'subjectId'},
   {table: 'alert', column: 'subjectId'},
-  // If this ID were updated, undoing the import would remove the surviving file.
+  // An import row keeps the ID of the file that it created. If it pointed to the file kept in a merger, undoing the
+  // import would delete that file.
   {table: 'importRow'},
   // These rows are recalculated every night.
   {table: 'handoverNotice'},
-  // The compliance checks move these rows themselves when they receive the former file's event.
+  // The compliance module updates these rows itself when it receives the event that a personnel file was merged or
+  // voided.
   {table: 'resultFollowUp', column: 'subjectId'},
   {table: 'resultFinding', column: 'subjectId'},
 ]

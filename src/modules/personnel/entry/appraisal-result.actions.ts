@@ -84,9 +84,12 @@ const buildResultKey = ({
  * which the entry was created.
  */
 export type FiledResultHandlers = {
-  /** Corrects the result behind an entry, if there is one. @returns the entry as it is to be stored */
+  /**
+   * Applies the correction of a personnel file entry to the appraisal from which the entry was created, if any.
+   * @returns The entry's values to store.
+   */
   correct(tx: Tx, entry: PersonnelEntry, input: EntryInput, reason: string): Promise<EntryInput>
-  /** Withdraws the result behind an entry that was removed, if there is one. */
+  /** Withdraws the appraisal result from which a removed personnel file entry was created, if any. */
   withdraw(tx: Tx, entry: PersonnelEntry, reason: string): Promise<void>
 }
 

@@ -18,7 +18,10 @@ export type Career = {
   name: string
   post: string
   personnelType: string
-  /** Type and level of a civil servant, `วิชาการ ชำนาญการ`; the group of a contract; else null. */
+  /**
+   * A civil servant's position type and level, such as `วิชาการ ชำนาญการ`, or the job group of a contract employee.
+   * Null for other staff.
+   */
   grade: string | null
   enteredOn: Day
   /** The official's periods out of service, which are excluded from all counts of years. */

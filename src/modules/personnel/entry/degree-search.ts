@@ -27,7 +27,8 @@ const mentionsFieldOfStudy = (text: string, {words, abbreviation}: FieldOfStudy)
  * study in another way.
  */
 export function createDegreeMatcher(query: string): (degrees: string) => boolean {
-  // The subject ends in ศาสตร์, but the name of its degree continues as ศาสตรบัณฑิต.
+  // Drop the final mark of ศาสตร์ ('science'), because degree names omit it. A search for นิติศาสตร์ (law) then matches
+  // นิติศาสตรบัณฑิต (Bachelor of Laws).
   const key = query.toLowerCase().replace(/ศาสตร์$/, 'ศาสตร')
   const fields = fieldsOfStudy.filter((field) => mentionsFieldOfStudy(query, field))
   // An abbreviation is matched only as a whole, because ศ.บ. is also a part of ศศ.บ.

@@ -9,7 +9,7 @@ import type {EntryKind} from './entry-kind.ts'
 /** The values of an entry as the form gives them. */
 export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: EntryDetails}
 
-/** The days that an entry is checked against. */
+/** The dates that limit a personnel file entry's own dates: the official's birth date and today. */
 type DateBounds = {birthDate: Day; today: Day}
 
 /** The maximum number of years by which an end date may lie in the future. It allows for a four-year contract. */

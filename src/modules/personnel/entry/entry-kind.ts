@@ -1,5 +1,5 @@
-// The kinds of entries that a file has besides posting, pay and status. They are data: one table, one form and one
-// page serve all of them.
+// Defines the types of personnel file entries other than postings, pay and status, such as degrees, training and
+// decorations. All types share one table, one form and one page.
 import type {PersonnelType} from '../official/official.ts'
 import {decorationNames} from './decorations.ts'
 
@@ -58,7 +58,7 @@ const select = (name: string, values: readonly string[], more: Partial<EntryFiel
 })
 const optional = {optional: true} as const
 
-/** The five usual grades. An office may have others (AP-04). */
+/** The five standard appraisal ratings. An office may use others (AP-04). */
 const appraisalGrades = ['ดีเด่น', 'ดีมาก', 'ดี', 'พอใช้', 'ต้องปรับปรุง'] as const
 
 const kinds = [

@@ -17,8 +17,9 @@ import {assertManualEntryChangeAllowed, assertOrderedFieldsUnchanged} from './en
 import {buildFormerNamesSearchText, deriveNameAsOf, getNameBeforeChange} from './name-history.ts'
 
 /**
- * Returns an alert if a family entry involves an oversight officer. Relatives are excluded from each other's cases, so
- * a false entry could remove a reader. The alert names no relative, because only HR reads family data.
+ * Returns a security alert if a family entry involves an oversight officer. An officer is barred from cases about
+ * relatives, so a false family entry could be used to lock the officer out of a case. The alert names no relative,
+ * because only HR may read family data.
  * @throws Refusal invalid if users enter themselves as an oversight officer's relative.
  */
 async function checkOverseerKinship(
@@ -35,7 +36,7 @@ async function checkOverseerKinship(
   return name ? {key: 'official.alert.kin', values: {name}} : undefined
 }
 
-/** The file and the kind that an entry belongs to. */
+/** Identifies where an entry belongs: the official's personnel file and the entry type. */
 type EntryTarget = {officialId: string; kind: EntryKind}
 
 /** An entry's input that has passed `validateFileEntry`, with its uploaded documents. */

@@ -29,7 +29,10 @@ type EntriesPageData = {
   entries: readonly PersonnelEntry[]
   files: ReadonlyMap<string, FileView[]>
   keeps: boolean
-  /** The entries that an order wrote, and what the reader may still do with them. */
+  /**
+   * The IDs of the entries that a personnel order created, and the actions that the user may still perform on them by
+   * hand.
+   */
   ordered: {ids: ReadonlySet<string>; verbs: readonly EntryVerb[]}
   today: Day
 }
@@ -152,7 +155,10 @@ export function entryCards({row, entries, moment, past}: EntryCardsInput, locale
   })
 }
 
-/** The links to add entries, and those to confidential kinds, which are shown only on their own page. */
+/**
+ * Builds a personnel file's menu of hyperlinks for adding entries and for opening confidential entries, such as family
+ * data, which have their own page.
+ */
 export function entryMenu({row, past, mayKeep, mayRead}: EntryCardsInput, {t}: Locale) {
   if (past) return {adds: [], narrow: []}
   const pathOf = (kind: EntryKind) => entriesPath(row.id, kind)

@@ -174,8 +174,8 @@ export const supersedeEntries = (db: Writer, ids: string[], by: {at: string; nam
     .execute()
 
 /**
- * The ids of the entries that a reader may see, which depends on the official and on the field that the kind belongs
- * to.
+ * Builds the query for the IDs of the personnel file entries that the user may see, excluding family entries. Each
+ * entry type requires permission to read a particular field of the official.
  */
 export function visibleEntryIds(db: Reader, ability: Ability) {
   const allowed = entryKinds

@@ -35,7 +35,8 @@ export function getDisplayNameAsOf(
 }
 
 /**
- * The name at a moment: that of the last change before it, or else the name that the first change after it replaced.
+ * Returns an official's name on a date: the new name from the latest earlier name change, or else the former name from
+ * the next name change. Without any name change, returns `otherwise`.
  */
 export function deriveNameAsOf(
   entries: readonly PersonnelEntry[],

@@ -31,8 +31,8 @@ import {handoverNoticeDays, handoverPath, type Succession} from './handover.ts'
 const thai = translator('th')
 
 /**
- * Builds the audit event details of a succession. A secret responsibility gets a random subject id, so that the event
- * appears in no official's history.
+ * Builds the audit event details for the handover of one responsibility. A secret responsibility gets a random subject
+ * ID, so that the event appears in no official's history.
  */
 export const buildSuccessionEvent = (
   {kinds, from}: Handover,
@@ -145,8 +145,9 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
 }
 
 /**
- * Simulates the handover to find which transfers can be made now and which would be refused on `day`. A transfer of a
- * `dated` type is made now, unless it can only succeed on that date.
+ * Simulates the handover to find which transfers can be saved now and which would be refused on `day`. Responsibility
+ * types marked `dated` accept a future start date, so their transfers are saved now unless they can succeed only on
+ * `day`.
  */
 async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
   const {from, today} = handover
@@ -161,7 +162,7 @@ async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, 
     await transferAll(tx, deps, from, atOnce, day)
     const then = {...tx, today: day}
     await applySuccessorMoves(then, [...later, ...agreed.map(({choice}) => choice)])
-    // The senders' permissions were checked when these transfers were confirmed.
+    // Skip permission checks, because each of these transfers was authorised when a user agreed to it.
     for (const {sender, choice} of agreed)
       await transferAll({...then, ...sender, caller: sender, require() {}}, deps, from, [choice], day)
     return transferAll(then, deps, from, later, day)

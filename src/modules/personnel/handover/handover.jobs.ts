@@ -60,8 +60,8 @@ const setSuccessionState = (
   )
 
 /**
- * Closes pending successions whose departure was cancelled, or whose responsibility the official no longer has. If the
- * departure was only rescheduled, the succession waits to be confirmed again.
+ * Closes the pending transfers of responsibilities if the official's departure was cancelled, or if the official no
+ * longer has the responsibility. If the departure was only rescheduled, the transfer waits to be confirmed again.
  */
 async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Promise<void> {
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
@@ -188,8 +188,8 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
       if (row.state === 'agreed' && row.entry && row.entry.fromDay <= handover.today)
         due.push({handover, row, entry: row.entry, sender: await findAgreeingCaller(deps, handover, row, row.entry)})
   }
-  // Transfer roles first, so that successors have their roles before their work. The senders' permissions were loaded
-  // above, before any role moves.
+  // Transfer roles first, because successors need a role before they can receive work. Each transfer runs with the
+  // permissions of the user who agreed to it, which were loaded above before any role changed.
   due.sort((a, b) => Number(b.entry.kind === 'role') - Number(a.entry.kind === 'role'))
   for (const each of due) await runDueTransfer(deps, caller, each)
   for (const id of new Set([...begun, ...(await listOfficialsToRefresh(deps))])) {

@@ -69,9 +69,9 @@ async function loadResponsibilityKinds(deps: Deps, caller: HandoverUser) {
 }
 
 /**
- * Picks the departure that a handover concerns: the next departure if it is near, otherwise the latest. An old move is
- * ignored once no work from it remains. A temporary absence counts as a move: the official's roles have ended, so
- * someone must decide who keeps the work.
+ * Picks the departure that an official's handover of work concerns: the next departure if it is near, otherwise the
+ * latest. A past move to another office is ignored once the official has no responsibilities left from before it. A
+ * temporary absence is treated like a move, because it also ends the official's roles.
  */
 export function currentDeparture(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
@@ -211,8 +211,9 @@ export function canReadSuccessionLabel({readers, officialId}: Succession, {actor
 }
 
 /**
- * Lists the transfers for a cancelled or rescheduled departure that the user may reverse or uphold. For a transfer
- * without an `item`, the user only records what was done elsewhere.
+ * Lists the responsibilities that were transferred for a departure that was later cancelled or rescheduled, and whose
+ * transfer the user may reverse or uphold. If `item` is missing, the handover page cannot reverse the transfer, and the
+ * user only records the outcome.
  */
 export const listTransfersToSettle = (handover: Handover, person: HandoverUser): OutdatedTransfer[] =>
   handover.undone.filter(({entry, item}) => {
@@ -233,8 +234,8 @@ export function buildHandoverView(handover: Handover, person: HandoverUser, hasT
   const {ability, actor} = person
   const {from, today, departure, departures} = handover
   const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
-  // A user whose only access is to a secret responsibility sees no other rows: a proposal in that user's name would
-  // reveal that the secret exists.
+  // A user who may transfer only a secret responsibility sees no other responsibilities. If that user proposed a
+  // successor for another one, colleagues would see the user's name and could infer that a secret case exists.
   const seesWhole =
     canArrangeHandover(handover, person) ||
     all.some(({item, mayPass}) => mayPass && !item.secret) ||

@@ -21,7 +21,10 @@ export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {or
     optional: {คำสั่งที่อ้าง: orders && `ตาม${orders} นั้น`, ตำแหน่ง: post && `ตำแหน่ง${post}`},
   })
 
-/** The listed work depends on who reads the memorandum, so the editor shows none of it. */
+/**
+ * Makes the wording of the handover memorandum editable. The editor omits the list of responsibilities, because that
+ * list differs according to each user's permissions.
+ */
 export const editableHandover: EditableDocument = {
   name: 'work-handover',
   isNeverArchived: true,

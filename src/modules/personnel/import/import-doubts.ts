@@ -27,8 +27,8 @@ const linkedFields: string[][] = [
 ]
 
 /**
- * Returns the time at which the register got a value that may be newer than the workbook's, or undefined if the history
- * suggests no such change.
+ * Checks whether a field may have changed in the personnel register after the workbook was prepared. Returns the time
+ * of that change, or undefined if the official's history suggests none.
  */
 function changedAt({field, after}: FieldChange, history: History, byPerson: boolean): string | undefined {
   const reversed = history.filter(({type}) => type.endsWith('.import-reversed')).map(({after}) => after?.importId)

@@ -1,5 +1,5 @@
-// Limits how many officials one import may move. An import may correct some mistakes, but more than that needs an
-// order.
+// Limits the number of officials whose position, pay or status one import may change. A few such changes are accepted
+// as corrections; more require a personnel order.
 import type {Reader} from '#core'
 import {invalid, type Refusal} from '#lib'
 import {readSetting} from '#services/settings'
@@ -13,8 +13,8 @@ import {countMovedImportRows} from './import.store.ts'
 export type MoveLimitExcess = {rows: number; allowed: number}
 
 /**
- * Returns the count and the limit if an import moves more officials than the setting `imports.movedRows` allows, and
- * otherwise null.
+ * Checks whether an import changes the position, pay or status of more officials than the setting `imports.movedRows`
+ * allows. Returns the count and the limit if so, and otherwise null.
  */
 export async function checkImportMoveLimit(
   {db, today}: {db: Reader; today: Day},

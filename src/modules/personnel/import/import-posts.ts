@@ -1,4 +1,5 @@
-// Warns of the position numbers in a workbook: those that will not be linked to a post, and those that two people have.
+// Warns about position numbers in an imported workbook that match no position in the register, or that two people
+// share.
 
 import {type Ability, can, type Reader} from '#core'
 import {type Message, once} from '#lib'

@@ -69,8 +69,8 @@ async function lockUnchangedOfficials(tx: Tx, rows: readonly ImportRowTable[]): 
   for (const {sheetRow, officialId, officialVersion} of rows) {
     const row = locked.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
-    // The name is left out of the permission check. Otherwise HR staff could not undo the first import, which created
-    // their own personnel files.
+    // Check the permission without the official's name. HR staff are barred from changing a personnel file that bears
+    // their own name, which would stop them from undoing the import that created their file.
     if (isSame && can(tx.ability, 'correct', 'Official', {id: row.id, unitId: row.unitId})) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }

@@ -6,7 +6,10 @@ import {type PersonnelColumnField, personnelWorkbookColumns} from '../workbook/c
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import type {FieldChange, ImportValue} from './import.ts'
 
-/** The person in the row, and what its outcome needs: all values of a new official, the changes, or the problems. */
+/**
+ * The data stored for one row of an import preview: the person's name and national ID, plus either a new official's
+ * values, an existing official's changes, or the reasons for rejection.
+ */
 export type ImportRowContent = {
   name: string
   nationalId: string

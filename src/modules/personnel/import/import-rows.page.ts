@@ -20,7 +20,9 @@ import {
 import {formatImportValue} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
-/** The tabs of a preview. `written`: new and changed rows together; `warnedRowFlag`: rows with a remark. */
+/**
+ * The tabs of an import preview. `written` shows new and changed rows together, and `warned` shows rows with a warning.
+ */
 const views = ['written', ...importOutcomes, 'warned', 'all'] as const
 type View = (typeof views)[number]
 
@@ -67,7 +69,9 @@ async function loadTabRows(db: Reader, id: string, {view}: RowFilter, question: 
 
 const writtenOutcomes = ['created', 'changed'] as const
 
-/** The tab a preview opens on: what would be written, or else what is refused. */
+/**
+ * Chooses the default tab of an import preview: the new and changed rows if there are any, or else the rejected rows.
+ */
 function firstView({created, changed, refused}: ImportTable): View {
   if (created > 0 && changed > 0) return 'written'
   if (created + changed > 0) return created > 0 ? 'created' : 'changed'

@@ -60,8 +60,9 @@ export function sumLeaveDaysOnForms(
 }
 
 /**
- * Whether the days taken of a leave type in a fiscal year are known. If no form was entered, the leave may exist only
- * on paper, so it counts as zero only in a year that the agency declared complete.
+ * Returns true if it is known how many days of a leave type an official took in a fiscal year. Having no leave forms in
+ * Mukda does not prove zero days, because the forms may exist only on paper. Zero is assumed only if the agency has
+ * declared that year's leave records complete.
  */
 export const isLeaveUsageKnown = (person: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
   leavesInYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
@@ -184,7 +185,8 @@ export function buildLeaveRequestFacts(
   const daysInYear =
     sumLeaveDaysOnForms(earlier, kind, year, law) + countLeaveDays(request, law.calendar, fiscalPeriod(year))
   const limit = toLeaveLimitKind(kind)
-  // Days reported only in an agency's totals may have used up the apparent balance.
+  // An agency may report total leave days without entering the individual forms. Those extra days may have used up the
+  // balance that the entered forms leave.
   const spare =
     isSickOrPersonalLeave(limit) || limit === 'vacation'
       ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
@@ -212,7 +214,8 @@ export function buildLeaveRequestFacts(
  */
 export function buildStoredLeaveFacts(person: LeavePerson, leave: LeaveTable, law: LeaveLaw): Facts {
   const earlier = filterPersonLeave(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))
-  // Leave from before a break in service belongs to the service of that time.
+  // If the official left the service and returned after this leave, use the start date of the earlier period of
+  // service, in which the leave was taken.
   const returned = person.breaks.findLast(({backOn}) => backOn !== null && backOn <= leave.fromDay)
   const servingSince =
     leave.fromDay < person.servingSince ? (returned?.backOn ?? person.enteredOn) : person.servingSince

@@ -54,7 +54,8 @@ export async function buildLeavePreview(
   const year = fiscalYearOf(request.fromDay)
   const balances = limitedLeaveKinds.flatMap((kind) => {
     if (kind !== toLeaveLimitKind(request.kind)) return []
-    // Show no balance: a returning official's exemption from the waiting period counts only once the request is stored.
+    // Show no leave balance for an official who is returning to service. Such an official is exempt from the waiting
+    // period for vacation, but the balance reflects the exemption only after the request is saved.
     if (request.returnedFrom) return []
     const {left, isWhole} = calculateLeaveBalance(person, kind, year, law)
     const days = Math.max(

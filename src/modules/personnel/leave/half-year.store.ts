@@ -36,8 +36,8 @@ export type HalfYearLeave = {
    */
   contradictions?: LeaveTotalMismatch[]
   /**
-   * Totals that may be outdated; absent if there are none. `recorded` is the amount that forms have added since the
-   * total was saved.
+   * The agency's reported leave totals that may be outdated because more leave forms were entered afterwards.
+   * `recorded` is the amount that those forms add. Absent if there are none.
    */
   laterForms?: LeaveTotalMismatch[]
 }
@@ -82,8 +82,8 @@ export function sumLeaveFormFigures(leaves: readonly LeaveTable[], calendar: Cal
 }
 
 /**
- * Returns the figures of the leave forms that existed when a total was saved. Earlier releases did not store them, so
- * their totals are assumed to include all forms entered before them.
+ * Returns how much leave had been entered as individual forms when an agency's half-year total was saved. Earlier
+ * releases did not store this figure, so it is then calculated from the forms entered before the total.
  */
 export function readFormFiguresInTotal(
   total: LeaveTotalTable,
@@ -112,7 +112,8 @@ export function calculateHalfYearLeave(
   half: LeaveDateRange,
 ): HalfYearLeave {
   const own = countHalfYearLeave(leaves, calendar, half)
-  // Only forms that count against the increase make the figures known: a vacation form says nothing about sick days.
+  // The figures are known if the agency declared its records complete, or if there is a form for leave that affects the
+  // salary increase. A vacation form alone does not show that the official took no sick leave.
   const isKnown = (isComplete || own.days > 0) && own.isCountable
   const contradictions: LeaveTotalMismatch[] = []
   const laterForms: LeaveTotalMismatch[] = []

@@ -14,8 +14,8 @@ declare module '#core' {
 export const leaveApproverRoles = ['unit-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 
 /**
- * Whether a mandate includes approving leave. Leave cannot be listed as a document type, so only a mandate for all
- * types covers it.
+ * Returns true if a mandate (a delegation of signing authority) includes approving leave. A mandate covers either all
+ * document types or a list of them. Leave cannot be put on that list, so only an unrestricted mandate includes it.
  */
 export const mandateCoversLeave = ({matters}: Mandate) => matters === null
 
@@ -26,8 +26,8 @@ export const leaveAbilities: DefineAbilities = ({actor, allow, forbid, units, ma
   allow(['read', 'record'], 'OfficialLeave', {unitId: {$in: units(...registrars)}})
   allow(['read', 'decide'], 'OfficialLeave', {unitId: {$in: units(...leaveApproverRoles)}})
   for (const {mandate, units: reached, provinces} of mandates()) {
-    // Ignore a mandate for a lower office that covers the whole province, because it would confer the governor's
-    // authority.
+    // Ignore a province-wide mandate unless it is for the governor or a deputy governor. Permission to decide leave for
+    // the whole province would let the delegate approve leave that is reserved for the governor.
     const isTooWide = !mandate.office.endsWith('governor') && provinces.some((id) => reached.includes(id))
     if (mandateCoversLeave(mandate) && !isTooWide) allow(['read', 'decide'], 'OfficialLeave', {unitId: {$in: reached}})
   }

@@ -59,8 +59,9 @@ type LeaveWithUnit = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & 
 const levels = ['head', 'above', 'governor', 'department'] as const
 
 /**
- * Describes who may have signed a leave form: anyone with the claimed authority or a higher one. The rule on delegation
- * separately checks whether that authority was sufficient, and reports a signer recorded as having none.
+ * Returns the rules on who may be named as the signer of a paper leave form: anyone at the level of authority stated in
+ * `signedAs` or higher. Whether that level was high enough for this leave is checked separately, by the compliance rule
+ * on delegation, which also reports a signer without authority.
  */
 export async function loadLeaveSigningAuthority(
   typing: RecordingContext,

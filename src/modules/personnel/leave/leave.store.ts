@@ -140,7 +140,7 @@ export const findLeaveTotal = (db: Reader, officialId: string, halfYearFrom: Day
     .where('halfYearFrom', '=', halfYearFrom)
     .executeTakeFirst()
 
-/** The account that entered the latest decision. */
+/** Finds the ID of the account that most recently approved or rejected a leave request. */
 export async function findLeaveDeciderAccount(db: Reader, id: string) {
   const events = db.selectFrom('event').where('subject', '=', 'OfficialLeave').where('subjectId', '=', id)
   const rows = await events.select(['type', 'accountId']).orderBy('id').execute()

@@ -107,8 +107,9 @@ export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDat
 }
 
 /**
- * Whether all of an official's vacation in a fiscal year is recorded. An agency that reports totals keeps its forms on
- * paper, so its statement of completeness does not cover vacation that the totals omit.
+ * Returns true if all of an official's vacation in a fiscal year is recorded. If an agency reports half-year totals
+ * instead of entering leave forms, the totals must include a vacation figure, even if the agency has declared its
+ * records complete.
  */
 export const isVacationComplete = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&

@@ -4,8 +4,8 @@ import {leavePath} from './leave.ts'
 import {hasLeavePermission} from './waiting.ts'
 
 /**
- * Finds the form on which a compliance result about a leave can be resolved. For a pending ordination leave this is the
- * decision form, because approval waives short notice.
+ * Finds the form on which a user can fix a rule breach in a leave record. If pending ordination leave was requested at
+ * too short notice, this is the approval form, because approving the leave waives the notice period.
  */
 export const findLeaveResolutionForm: RuleSubject['mend'] = async (id, _, {deps, caller: {ability}, ruleId}) => {
   const row = await visibleLeave(deps.db, ability, id)

@@ -10,8 +10,8 @@ declare module '#core' {
       unitId: string
       halfYearFrom: Day
       /**
-       * The ids of the personnel files of the statement's sole author, as JSON. A statement does not cover its author's
-       * own leave.
+       * The official IDs, as JSON, of the person who declared the leave records complete, as long as no second person
+       * has done so. The declaration does not cover that person's own leave.
        */
       makerIds: string | null
     }

@@ -346,7 +346,8 @@ export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {un
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
   for (const unitId of open) {
-    // No one may vouch for their own figures. When a second person makes the statement too, each covers the other.
+    // A declaration that leave records are complete does not cover the declarer's own leave. Once a second person makes
+    // the same declaration, both people's leave is covered.
     const existing = stated.find((row) => row.unitId === unitId)
     const makerIds = JSON.stringify(existing ? parseStatementAuthorIds(existing).filter((id) => own.includes(id)) : own)
     await leaveCompletenessStatements.put(tx, existing, {unitId, halfYearFrom, makerIds}, 'stated', {

@@ -42,7 +42,8 @@ type User = Pick<Caller, 'actor' | 'ability'>
 /** Whether the user is the request's designated approver, rather than a higher approver who could also decide it. */
 function isDesignatedApprover({actor, ability}: User, row: LeaveWithUnit, directory: UnitDirectory): boolean {
   const own = actor.grants.filter(({role}) => leaveApproverRoles.some((it) => it === role)).map(({scopeId}) => scopeId)
-  // A mandate for the governor's powers over some agencies does not make its holder the head of those agencies.
+  // Count only delegations at the approver's level. For example, someone who signs for the governor in certain agencies
+  // is not the designated approver of leave that those agencies' heads approve.
   const actedFor = actor.mandates
     .filter(
       (mandate) => mandateCoversLeave(mandate) && mandate.office.endsWith('governor') === (row.approver === 'governor'),

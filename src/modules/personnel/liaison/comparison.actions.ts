@@ -25,7 +25,8 @@ import type {ComparisonDifference} from './tables.ts'
 export const differenceEncryptionPurpose = 'difference.person'
 
 /**
- * Builds the upload handler that compares a DPIS or SEIS export with the register. It changes no personnel file.
+ * Builds the upload handler that compares the personnel register with an export from a central government HR system
+ * (DPIS or SEIS). It changes no personnel file.
  * @throws Refusal `forbidden`
  */
 export async function comparisonIntake(

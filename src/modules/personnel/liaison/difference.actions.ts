@@ -193,8 +193,8 @@ async function correctOfficialFromExport(
 }
 
 /**
- * An order entry to be entered in DPIS or SEIS. `line` is null if the entry was already entered there and must now be
- * removed.
+ * A line of a personnel order that HR must retype into a central HR system (DPIS or SEIS). `line` is null if the line
+ * was retyped there earlier and must now be removed there.
  */
 type LineToEnter = {id: string; officialId: string; line: OrderLineTable | null; tick: ExternalEntryMark | null}
 

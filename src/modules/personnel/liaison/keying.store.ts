@@ -17,7 +17,8 @@ const selectPendingOrders = (db: Reader) =>
     or([
       and([
         eb('state', '=', 'applied'),
-        // Most orders are fully entered, and comparing two indexed counts rules them out without reading their entries.
+        // Most orders have already been copied in full into the central HR system. Comparing the number of an order's
+        // lines with the number marked as copied excludes those orders without reading each line.
         eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
         exists(
           selectFrom('personnelOrderLine as line')

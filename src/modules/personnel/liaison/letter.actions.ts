@@ -91,7 +91,10 @@ export async function saveCommissionLetter(
   return subjectId
 }
 
-/** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Records or corrects the province's reply to a letter from the Civil Service Commission.
+ * @throws Refusal not-found, forbidden or conflict.
+ */
 export async function answerCommissionLetter(
   tx: Tx,
   id: string,

@@ -25,10 +25,11 @@ type Comparison = Recorded & {
 }
 
 /**
- * A difference between the register (`ours`) and an export (`theirs`). `about` is a field name, `listMissingFromExport` (only in the
- * register), `onlyThere` (only in the export, with the row encrypted in `personSealed`) or `unread` (unreadable, with
- * the problems in `theirs`). An `open` difference becomes `corrected` if the export was right; otherwise it becomes
- * `toKey`, and `keyed` once entered in the other system.
+ * A difference between the personnel register (`ours`) and an export from a central HR system (`theirs`). `about` is a
+ * field name, 'onlyHere' (the person is only in the register), 'onlyThere' (only in the export, with the row encrypted
+ * in `personSealed`) or 'unread' (an unreadable row, with the problems in `theirs`).
+ * An 'open' difference becomes 'corrected' if the export was right. Otherwise it becomes 'toKey', and then 'keyed' once
+ * HR has typed the register's value into the other system.
  */
 export type ComparisonDifference = {
   id: string

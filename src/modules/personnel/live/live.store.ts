@@ -11,7 +11,10 @@ import type {OrderAction} from '../order/order.ts'
 const unitsOf = (db: Reader, provinceId: string) =>
   db.selectFrom('unit').select('id').where('provinceId', '=', provinceId)
 
-/** Reads everybody's time in service. Retirement follows from age, so it counts even if no departure is recorded. */
+/**
+ * Loads the periods of service of the province's officials. An official who has reached the retirement date is treated
+ * as retired, even if no departure is recorded.
+ */
 async function readService(db: Reader, provinceId: string) {
   const rows = await db
     .selectFrom('official')
@@ -70,8 +73,9 @@ export type StaffMovement = {id: string; personnelType: string; action: OrderAct
 export type StaffBalance = Awaited<ReturnType<typeof readStaffBalance>>
 
 /**
- * Lists who entered and left from the start of a fiscal year to the end of `lastDay`. A departure counts at the end of
- * the last day in service. The timelines decide who moved, and orders only name the cause, so the balance always adds up.
+ * Lists the staff who joined or left the province from the start of a fiscal year to the end of `lastDay`. A departure
+ * is dated on the last day in service. The people are taken from service histories, and personnel orders supply only
+ * the reason, so opening staff plus joiners minus leavers always equals closing staff.
  */
 export async function readStaffBalance(db: Reader, provinceId: string, fiscalYear: number, lastDay: Day) {
   const from = fiscalYearStart(fiscalYear)

@@ -10,7 +10,10 @@ import {
   type StaffMovement,
 } from './live.store.ts'
 
-/** Compares the opening figures with last year's published report. Reports of earlier releases have no balance. */
+/**
+ * Compares the headcount at the start of the year with last year's published HR report. Reports published by earlier
+ * releases have no turnover table to compare with.
+ */
 async function explainOpening(
   {readPublished, fiscalYear, t}: LivePageRequest,
   {day, serving, remaining}: StaffBalance['opening'],

@@ -204,7 +204,8 @@ async function changePostings(
     const known = inForce.get(row.id) ?? []
     const moves = isMove(change)
     const from = postingStartDate(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
-    // a corrected first day replaces the posting itself; a move replaces only the rows for the days it covers
+    // If only the start date was corrected, replace the latest posting. In any case, replace the postings that start on
+    // or after the new start date.
     const replaced = known.filter(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )

@@ -152,8 +152,8 @@ export const supersedeDatedRows = (db: Writer, kind: DatedKind, ids: string[], n
   )
 
 /**
- * Changes `isElsewhere` on a status row in place, because its id may be that of an order entry. A superseded copy
- * preserves the previous value.
+ * Switches a status row between 'left the service' and 'serving elsewhere'. The row is updated in place, because its ID
+ * may link it to a line of a personnel order. A copy marked as superseded preserves the previous value.
  */
 export async function reclassifyStatusRow(
   db: Writer,
@@ -169,7 +169,7 @@ export async function reclassifyStatusRow(
     .execute()
 }
 
-/** Marks rows whose day has come as valid. */
+/** Clears the `pending` flag of posting, salary or status rows whose effective date has arrived. */
 export async function activateDatedRows(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
   if (ids.length === 0) return
   await db.updateTable(datedTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()

@@ -43,7 +43,7 @@ type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retires
 /** The calculated columns. Staff of every kind retire by the rule for civil servants (RT-01). */
 export function deriveOfficialColumns(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
-  // the surname on both sides, so that the name is found in either order
+  // Put the surname both before and after the first name, so that a search finds the name in either order.
   const sought = searchText(
     surname,
     firstName,

@@ -16,9 +16,12 @@ export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
 
 export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
 
-/** As a filter of lists: everybody who has neither left the service nor moved away. */
+/**
+ * The value of a list's status filter that selects officials who have neither left the service nor moved out of the
+ * province.
+ */
 export const inService = 'in-service'
-/** As a filter of lists: everybody, also those who have left. */
+/** The value of a list's status filter that selects all officials, including those who have left. */
 export const anyStatus = 'all'
 
 /** The status of a suspended official, who keeps the position but does not work. */

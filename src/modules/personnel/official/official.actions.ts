@@ -104,8 +104,10 @@ const correction = z.object({
 })
 
 /**
- * Changes an official's file as the form says: dated values, mistakes, and everything else.
- * @throws Refusal not-found, forbidden; conflict when somebody else changed the file; invalid with all problems
+ * Saves the form that edits an official's personnel file. It handles both changes that take effect on a date and
+ * corrections of mistakes.
+ * @throws Refusal not-found or forbidden; conflict if someone else changed the file; invalid with all validation
+ * errors.
  */
 export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: OfficialFormBody): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, id))

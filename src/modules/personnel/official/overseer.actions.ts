@@ -51,8 +51,8 @@ async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Re
 }
 
 /**
- * Finds the account that entered an order. A job applies the order, but the user who entered it must not count as the
- * independent second person.
+ * Finds the account of the user who entered a personnel order. The order is applied by a background job, but an alert
+ * about it must be attributed to that user, who may not act as its independent reviewer.
  */
 export const findOrderAuthorAccount = async (db: Reader, orderId: string) =>
   (await loadRecordEvents(db, 'Order', orderId)).findLast((it) => it.accountId)?.accountId ?? null

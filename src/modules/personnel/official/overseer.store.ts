@@ -72,11 +72,15 @@ export async function loadOverseers(db: Reader, day: string) {
     officesOf,
     now: (row: OfficialRow) => toRoleMessages(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
     /**
-     * Lists an official's oversight roles and every oversight office in their postings. Past, future and withdrawn
-     * postings count, because a document of any date can be recorded.
+     * Lists an official's oversight roles, and every oversight position (such as governor) in their posting history.
+     * Past, future and withdrawn postings are included, because the official could be named as the signer of a paper
+     * document of any date.
      */
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
-    /** An office or role that the official would gain or lose by these values. */
+    /**
+     * Returns an oversight role or position that the official would gain or lose if their file changed from `row` to
+     * `next`, or undefined if there is none.
+     */
     atStake(row: OfficialState & {id: string}, next: OfficialState): Role | undefined {
       const lost =
         !serves(next) || next.unitId !== row.unitId || retirementCutoff(next) < retirementCutoff(row)

@@ -11,7 +11,10 @@ import type {OrderTable} from './tables.ts'
 const selectRoundOrders = (db: Reader) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', 'is not', null).orderBy('id')
 
-/** Lists the orders that this order's approval request decides: its whole folder, or only the order itself. */
+/**
+ * Lists the personnel orders that are approved by this order's approval request. A salary round submits several orders
+ * under one request; any other order is returned alone.
+ */
 export async function listFolderOrders(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   return order.folderId === order.id ? selectRoundOrders(db).where('folderId', '=', order.id).execute() : [order]
 }

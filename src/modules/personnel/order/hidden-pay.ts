@@ -20,7 +20,8 @@ const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLine
 
 async function seesPay(db: Reader, ability: Ability, order: OrderTable, officialIds: string[]): Promise<boolean> {
   if (can(ability, 'read', 'Official', {unitId: order.unitId}, 'salary')) return true
-  // another authority's order may list more people than were typed
+  // The scan of another authority's order may show the pay of people who were not entered in Mukda, so the user must
+  // also have permission to draft orders.
   if (order.origin !== 'own' && !can(ability, 'draft', 'Order', order)) return false
   const people = await officialsByIds(db, officialIds)
   return [...people.values()].every((row) => can(ability, 'read', 'Official', row, 'salary'))
@@ -50,7 +51,10 @@ export async function orderShowsRestrictedPay({db}: {db: Reader}, ability: Abili
 
 const amounts = /[\d,.]+ บาท/g
 
-/** Amounts in the sentences of a memorandum, which its proposer may have typed. The limit of a delegation is not pay. */
+/**
+ * Matches amounts of money in the free text of an approval memorandum, so that pay can be redacted. It skips the
+ * spending limit of a delegation, which is not pay.
+ */
 const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,.])(?:[\d๐-๙,.]+ ?บาท|[\d๐-๙]+,[\d๐-๙]{3}[\d๐-๙,.]*)/g
 
 /**
@@ -68,7 +72,7 @@ export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, 
   const listsPay = order?.salaryRoundId || rows.length > 1 || rows.flat().some(({text}) => text.match(amounts))
   if (!listsPay && texts.every((text) => withoutPay(text) === text)) return null
   const hidden = translator('th')('print.withheld')
-  // in a salary round, the last column also tells who got no increase
+  // For a salary round, hide the whole last column, because even without amounts it would reveal who got no increase.
   const cellText = (text: string, isLast: boolean) =>
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
   const prose = (text: string) => withoutPay(text.replace(amountsInProse, hidden))

@@ -15,7 +15,10 @@ import type {DepartmentAffiliation} from './transfer/transfer.ts'
 import {loadValuesBeforeOrder} from './values-before.store.ts'
 import {readFrozenEve} from './values-before.ts'
 
-/** `office`: the post whose power is given. `conditions`: the limits of that power, or the new department and payer. */
+/**
+ * The extra wording printed for one line of a personnel order. `office` is the position whose authority the official
+ * receives. `conditions` states the limits of that authority or, for a transfer, the new department and paying office.
+ */
 export type LineTerms = {office: string; conditions: string}
 
 const t = translator('th')
@@ -25,7 +28,10 @@ const phrases = (...parts: (string | null | undefined | false)[]): string => par
 const joinThaiList = (names: string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(' ')} และ${names.at(-1)}` : names.join('')
 
-/** Returns the matters, agencies and amount to which a line limits a power, in the words of the order. */
+/**
+ * Describes the limits on the signing authority that a line of a personnel order grants: the document types, the
+ * agencies and the maximum amount. Returns an empty string if the line grants no authority.
+ */
 export async function describeAuthorityLimits(
   deps: Deps,
   db: Reader,
@@ -75,7 +81,10 @@ function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefi
   }
 }
 
-/** Returns the terms of each line by its id, from the records as they are now. */
+/**
+ * Builds the extra wording for each line of a personnel order, such as the limits of a delegation, from current
+ * records. The result is keyed by line ID.
+ */
 export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const transfers = await planDepartmentTransfers(db, order, lines)
   const terms = new Map<string, LineTerms>()
@@ -89,7 +98,10 @@ export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable
   return terms
 }
 
-/** The columns that a line's terms were made from. Frozen terms are void if the line has changed since. */
+/**
+ * Serialises the columns from which an order line's extra wording is built. The wording saved at submission is used
+ * only while these columns are unchanged.
+ */
 export const serializeLineTermsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: OrderLineTable): string =>
   JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
 

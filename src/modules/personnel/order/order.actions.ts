@@ -49,8 +49,9 @@ export async function attachOrderScan(
 }
 
 /**
- * Puts a recorded order in force. It was decided elsewhere, so no decision is needed here.
- * @throws Refusal forbidden, conflict, invalid
+ * Puts into force a personnel order that was signed outside Mukda and entered from paper. Such an order needs no
+ * approval request.
+ * @throws Refusal forbidden, conflict or invalid.
  */
 export async function putRecordedOrderInForce(
   tx: Tx,

@@ -40,7 +40,8 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     postTo: `${orderRoutePath}/enforcement`,
     load: (ctx: Ctx) => requireVisibleOrder(ctx, deps),
     view: 'personnel/order/show',
-    // the problems of its lines are on the page anyway, so only the reason for a refusal is added
+    // The order's page already lists the validation problems of each line, so add only the reason why the request was
+    // refused.
     async model(order, {state}, ctx) {
       const refused = state.refused ?? state.problems.find(({field}) => field === 'signedByName')?.message
       const page = await loadOrderPage(deps, ctx.state.caller, order, parseQueryParams(ctx), ctx.state.lang)

@@ -151,10 +151,15 @@ export const dueOrders = (db: Reader, today: Day): Promise<OrderTable[]> =>
     .orderBy('id')
     .execute()
 
-/** The first day of the latest row of each kind; null if that row has no first day. */
+/**
+ * The start dates of an official's latest posting, salary and status. A value is null if that start date is unknown.
+ */
 export type LatestStartDates = Partial<Record<DatedKind, Day | null>>
 
-/** The latest first day of each kind of dated row for these officials, including days in the future. */
+/**
+ * Loads, for each official, the latest start date of their postings, salaries or statuses (as selected by `kinds`),
+ * including future dates.
+ */
 export async function loadLatestStartDates(db: Reader, ids: string[], kinds: readonly DatedKind[]) {
   const found = new Map<string, LatestStartDates>()
   for (const kind of kinds)

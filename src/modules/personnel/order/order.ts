@@ -73,7 +73,7 @@ export type OrderKind = (typeof orderKinds)[number] | OrderAction
 export const undoesAnotherOrder = (kind: OrderKind): kind is 'correct' | 'cancel' =>
   kind === 'correct' || kind === 'cancel'
 
-/** Whether this kind lets somebody act for another. */
+/** Returns true if this type of personnel order appoints an acting official or delegates signing authority. */
 export const grantsMandate = (kind: OrderKind): boolean =>
   kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
 
@@ -81,7 +81,10 @@ export const grantsMandate = (kind: OrderKind): boolean =>
 export const appointmentOrderActions: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
 export const resignationOrderActions: readonly OrderAction[] = ['resign']
 
-/** The kinds of dated rows that each action writes. */
+/**
+ * For each action of a personnel order, the histories in the personnel file (posting, salary or status) to which it
+ * adds a row.
+ */
 export const datedKindsByAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
   instate: ['posting', 'status', 'salary'],
   relocate: ['posting', 'salary'],
@@ -110,7 +113,10 @@ export const datedKindsByAction: Readonly<Record<OrderAction, readonly DatedKind
   reinstate: ['posting', 'status', 'salary'],
 }
 
-/** The status that an action gives. */
+/**
+ * The official's service status after each action of a personnel order. Actions that are not listed leave the status
+ * unchanged.
+ */
 export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>> = {
   instate: atWork,
   'move-out': servesElsewhere,
@@ -127,7 +133,10 @@ export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>
   reinstate: atWork,
 }
 
-/** The kinds of dated rows that a line writes. It writes one for pay only when it gives a salary. */
+/**
+ * Lists the histories in the personnel file (posting, salary or status) to which a line of an order adds a row. Salary
+ * is included only if the line sets a new salary.
+ */
 export const listDatedKindsWritten = ({
   action,
   toSalary,
@@ -157,7 +166,7 @@ export const secondmentReturnDate = ({action, untilOn}: {action: OrderAction; un
 export const orderOrigins = ['own', 'recorded'] as const
 export type OrderOrigin = (typeof orderOrigins)[number]
 
-/** The states, each with the tone in which it is shown. */
+/** The statuses of a personnel order, each with the colour style of its badge. */
 const tones = {
   draft: 'neutral',
   proposed: 'attention',

@@ -12,9 +12,9 @@ import {formatOrderNumber} from './order.ts'
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
 
 /**
- * Finds the order entry that set a field's current value, unless the value has changed since. `lines` must be newest
- * first. An ended secondment has restored the earlier value, so it matches only a change back to the secondment's
- * value.
+ * Finds the line of a personnel order that set a field's current value, or null if the value has changed since. `lines`
+ * must be newest first. An ended secondment no longer determines the value, so its line is returned only if the
+ * proposed change would bring back the secondment's value.
  */
 export function findOrderThatSetValue(
   {field, before, after}: ValueChange,

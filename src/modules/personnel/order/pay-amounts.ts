@@ -22,8 +22,8 @@ export async function listOrderOfficialIds(db: Reader, order: OrderTable): Promi
 }
 
 /**
- * Lists the old and new pay of everyone in an order and in the order that it undoes, each as a passage withheld under
- * the official's id.
+ * Lists the old and new pay of everyone in a personnel order and in the order that it corrects or cancels. Each amount
+ * is tagged with the official's ID, so that it can be redacted for users who may not see that official's pay.
  */
 export async function listOrderPayAmounts(db: Reader, order: OrderTable): Promise<string[]> {
   const amounts: string[] = []

@@ -103,7 +103,10 @@ export async function recordOrderDecision(tx: Tx, id: string, ended: ApprovalRes
   }
 }
 
-/** Makes a decided order wait for its decision again. @throws Refusal conflict once it has its number, or was given up */
+/**
+ * Reverts the approval decision on a personnel order, so that the order awaits approval again.
+ * @throws Refusal conflict if the order has already been numbered or discarded.
+ */
 export async function reopenOrder(tx: Tx, id: string): Promise<void> {
   const [request] = await listRecordDecisions(tx.db, 'Order', id)
   const asDecided = request?.state === 'returned' ? 'draft' : request?.state
@@ -116,7 +119,10 @@ export async function reopenOrder(tx: Tx, id: string): Promise<void> {
 
 const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'approved'
 
-/** The request in which an order waits for its decision or its number. */
+/**
+ * Finds the approval request of a personnel order that awaits approval or numbering. Returns undefined for any other
+ * order.
+ */
 export const findPendingOrderRequest = async (db: Reader, order: OrderTable) =>
   isWaiting(order) ? (await listRecordDecisions(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
@@ -146,8 +152,9 @@ export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable
 }
 
 /**
- * Whether an order approved on paper is issued as signed and amended later if necessary. Orders that grant a mandate or
- * undo another order must still pass validation, because mandates change on issue.
+ * Returns true if an order was approved on paper and must be issued exactly as signed, even if the records have changed
+ * since. Orders that grant acting or delegated authority, or that undo another order, are excluded: they must be
+ * validated again, because issuing them changes who may sign.
  */
 export const isIssuedAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
   state === 'approved' &&

@@ -7,7 +7,10 @@ import {leftService} from '../official/official-status.ts'
 import {listOrderLines} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
-/** The ids of the lines that bring somebody back, and of the orders that have only such lines. */
+/**
+ * Returns the IDs of the order lines that reinstate a former official, and of the personnel orders that consist only of
+ * such lines.
+ */
 export async function findReinstatementIds(db: Reader, orders: readonly OrderTable[]): Promise<Set<string>> {
   const found = new Set<string>()
   for (const order of orders.filter(({kind}) => kind === 'instate')) {

@@ -48,7 +48,10 @@ async function peopleIn(db: Reader, order: OrderTable) {
   return {acting: await named(true), changed: await named(false)}
 }
 
-/** Whether every entry about the recording user is a salary round increase that matches its pool's table. */
+/**
+ * Returns true if the order affects the user who enters it only through a regular salary increase, at the percentage
+ * that the budget pool's table sets.
+ */
 async function ownIncreasesMatchTables(
   typing: RecordingContext,
   order: OrderTable,
@@ -102,8 +105,8 @@ export async function loadOrderStake(typing: RecordingContext, id: string): Prom
 }
 
 /**
- * Builds the details of the recording user's own entry for the second person to verify. They include this entry's pay,
- * because otherwise any amount could be entered under a genuine order.
+ * When a user enters a paper order that names that same user, a second user must verify it. Builds the details of that
+ * line for the verifier. They include the pay, because otherwise the user could enter any amount under a genuine order.
  */
 async function ownLineFacts(db: Reader, line: OrderLineTable) {
   const {toPositionTitle, toPositionLevel, toSalary, toUnitId, otherOffice = null, untilOn} = line
@@ -177,8 +180,8 @@ export const hasValidOrderSigner = async (tx: Tx, deps: Deps, id: string): Promi
   !(await signerProblem(tx, deps, id))
 
 /**
- * Builds what the second person compares with the paper. It includes the entries, because they can change without
- * changing the order's version.
+ * Builds the data that a second user verifies against the signed paper order. It includes the order's lines, because
+ * they can change without changing the order's version number.
  */
 async function buildVerificationContent(
   {db}: Tx,

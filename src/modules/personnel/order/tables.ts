@@ -45,7 +45,7 @@ export type OrderTable = {
   secret: number
   issued: number
   state: OrderState
-  /** The problems that kept it from being applied on its day, as JSON. */
+  /** The problems that prevented the order from being applied on its effective date, as JSON. */
   heldUp: Json<LineProblem[]> | null
   decisionId: string | null
   appliedAt: string | null
@@ -85,7 +85,10 @@ export type OrderLineTable = {
   consent: number | null
   /** The administration of the new post, if the register of posts does not say it. */
   administration: string | null
-  /** Whether the new level is lower, if the types differ and their levels cannot be ranked. */
+  /**
+   * HR's answer to whether the new level is lower than the old one. It is needed when the position type changes,
+   * because levels of different types cannot be compared automatically.
+   */
   lowerLevel: number | null
   /**
    * For a resignation: the day the letter arrived, for how many days it was held back, and whether the reason is an

@@ -1,7 +1,10 @@
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 
-/** Reads the posting, salary and terms that an order froze for one line. Unknown values are absent. */
+/**
+ * Parses the JSON snapshot stored with a line of a personnel order: the official's position and salary on the day
+ * before the order takes effect, and the line's extra wording. Unknown values are absent.
+ */
 export const readFrozenEve = frozenJsonReader(
   'frozen eve',
   z

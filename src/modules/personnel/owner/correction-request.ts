@@ -32,7 +32,7 @@ export const requestableFields = [
   'email',
 ] as const
 
-/** For each field, the present and the wanted value, as typed. */
+/** The changes that an official requests: for each field, its current value and the requested value as entered. */
 type RequestedChanges = Record<string, {was: string; wanted: string}>
 
 const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
@@ -55,7 +55,7 @@ export function diffRequestedChanges(
 export const parseRequestedChanges = (json: string | null): RequestedChanges =>
   json === null ? {} : readJson<RequestedChanges>(json)
 
-/** The wanted values, with which HR's form is filled in. */
+/** Parses the values that an official requested, to prefill HR's correction form. */
 export const parseRequestedValues = (json: string | null): Record<string, string> =>
   Object.fromEntries(Object.entries(parseRequestedChanges(json)).map(([field, {wanted}]) => [field, wanted]))
 

@@ -56,7 +56,10 @@ export async function withdrawCertification(tx: Tx, officialId: string, id: stri
   })
 }
 
-/** The part of the file, and the values that its form had when it was first shown. */
+/**
+ * The section of the personnel file that a correction request concerns, and the values that the request form initially
+ * showed.
+ */
 type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
 /** A submitted correction request. `typed` holds the requested values, which are stored exactly as entered. */
@@ -116,9 +119,9 @@ export async function answerCorrectionRequest(
 }
 
 /**
- * Answers a request by the correction that was just made. If somebody has answered it meanwhile, the correction
- * stays.
- * @returns whether it answered the request
+ * Marks an official's correction request as accepted after HR has corrected the personnel file. If the request was
+ * answered in the meantime, it is left unchanged and the correction is kept.
+ * @returns True if this call accepted the request.
  */
 export async function acceptRequestAfterCorrection(
   tx: Tx,

@@ -95,7 +95,7 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-/** The problems that HR's own form would find with the fields that were sent. */
+/** Validates the values that an official requests, using the same rules as HR's correction form. */
 function checkFile(stood: OfficialFormBody, body: OfficialFormBody, today: Day): Problem[] {
   const typed = Object.fromEntries(
     Object.entries(body).filter(([name]) => requestableFields.some((each) => each === name)),
@@ -114,7 +114,7 @@ async function requireOwnFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   return row
 }
 
-/** The part of the file and the entry that the address names. */
+/** Loads the personnel file section and the entry that the URL identifies. */
 async function loadRequestTarget(ctx: Ctx, deps: Deps) {
   const stored = await requireOwnFile(ctx, deps)
   const [row = stored] = await withEducation(deps.db, [stored])

@@ -12,7 +12,10 @@ type Fields = [string, string][]
 export const establishmentFilterToParams = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
   Object.entries({unit, kind}).filter(([name, value]) => value !== '' && name !== without)
 
-/** The tabs for the two views of posts. Each keeps those filters that the next view also has. */
+/**
+ * Builds the tabs that switch between the position list and the establishment (staffing) table. Each tab's URL keeps
+ * the current filters that its page supports.
+ */
 export const buildPositionTabs = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
   positionTabs.map((tab) => {
     const isTable = tab === 'establishment'

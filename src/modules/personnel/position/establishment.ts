@@ -7,7 +7,10 @@ import {levelRank, type PositionLevel, type PositionType, positionTypes} from '.
 export const establishmentPath = '/personnel/establishment'
 export const positionTabs = ['list', 'establishment'] as const
 
-/** A group of equal posts. Occupied posts have only a count; a vacant post is a row of its own with `openId`. */
+/**
+ * A row of the establishment (staffing) table. Occupied positions with the same unit, type and level are counted in one
+ * row. Each vacant position has its own row, with its ID in `openId`.
+ */
 export type EstablishmentRow = {
   unitId: string
   kind: string
@@ -36,7 +39,10 @@ function add(to: PositionCounts, row: EstablishmentRow): void {
   to[row.held ? 'occupied' : row.frozen ? 'frozen' : 'vacant'] += posts
 }
 
-/** The units in the given order, each with its posts from the highest type and level down, and the total. */
+/**
+ * Groups the establishment (staffing) table's rows by unit, in the order of `unitOrder`, and calculates the total.
+ * Within a unit, the highest position types and levels come first.
+ */
 export function groupEstablishmentByUnit(rows: readonly EstablishmentRow[], unitOrder: readonly string[]) {
   const total = emptyCounts()
   for (const row of rows) add(total, row)

@@ -73,7 +73,10 @@ export function governorPowerForLevelRange({
   return JSON.stringify(low) === JSON.stringify(high) ? low : null
 }
 
-/** Returns the message key suffix that explains the result of `governorPower`, whose branches it mirrors. */
+/**
+ * Returns the message key suffix that explains the extent of the governor's authority over a position. Its branches
+ * mirror those of `getGovernorAuthority`.
+ */
 export function governorPowerReasonKey(post: Post): string {
   const {kind, positionType, administration} = post
   if (administration === null) return 'administrationUnknown'

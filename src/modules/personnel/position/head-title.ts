@@ -46,8 +46,9 @@ export function scoreUnitHeadPosition(unit: string, post: TitledPosition): numbe
 }
 
 /**
- * The title of the highest post that directs a unit, or of the post that the unit is named after (`สถิติจังหวัด`). Null
- * where neither the posts nor the unit's name tell.
+ * Derives the title of a unit's head from the unit's highest managerial position, or from the position after which the
+ * unit is named, such as `สถิติจังหวัด` (provincial statistician). Falls back on the unit's name, and returns null if
+ * that gives no title either.
  */
 export function deriveUnitHeadTitle(unit: string, posts: readonly TitledPosition[]): string | null {
   const [head] = posts

@@ -1,4 +1,5 @@
-// Fills the register of posts from the numbers in the officials' files. Only the departments have to be named.
+// Creates entries in the position register from the position numbers in officials' personnel files. The user only has
+// to enter each office's department.
 import {canSome, type Deps, type Tx, translator} from '#core'
 import {forbidden, invalidField, newId} from '#lib'
 import {field, formGroup, type Routes, rowField} from '#web'

@@ -12,7 +12,10 @@ const withoutPost = (db: Reader) =>
     // Seconded officials are excluded, because their position belongs to their home office.
     .where('status', 'not in', [leftService, 'ช่วยราชการ'])
 
-/** How many officials have a number that is not in the register of posts, in units whose posts the reader keeps. */
+/**
+ * Counts the officials whose position number is missing from the position register, in the units whose positions the
+ * user may edit.
+ */
 export async function countUnregisteredPositions(db: Reader, ability: Ability): Promise<number> {
   const units = await withoutPost(db)
     .select(({fn}) => ['unitId', fn.countAll<number>().as('count')])

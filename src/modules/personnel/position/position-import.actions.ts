@@ -217,8 +217,9 @@ export async function savePositionImportPreview(
 }
 
 /**
- * Plans the job to add the rows without problems.
- * @throws Refusal not-found; conflict when it was applied, has changed since `version`, or there are no such rows
+ * Schedules the job that adds an import's valid rows to the position register.
+ * @throws Refusal not-found; conflict if the import is already applied, has changed since `version`, or has no valid
+ * rows.
  */
 export async function schedulePositionImport(tx: Tx, id: string, version: number | null): Promise<string> {
   const row = await previewedImport(tx, id)
@@ -243,8 +244,9 @@ async function previewedImport(tx: Tx, id: string): Promise<PositionImportTable>
 const batchSize = 250
 
 /**
- * Adds all rows without problems or none, and only once.
- * @throws Refusal conflict when a unit or number is no longer as the preview saw it
+ * The job that adds an import's valid rows to the position register in one transaction. An import can be applied only
+ * once.
+ * @throws Refusal conflict if a unit or position number has become unavailable since the preview.
  */
 export const applyPositionImport: JobRunner = async (deps, run) => {
   try {

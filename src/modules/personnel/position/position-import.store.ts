@@ -15,7 +15,10 @@ export const positionImports = entity('positionImport', {
   unlogged: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
 })
 
-/** The numbers that are in use already, by kind, department and number, also for posts that the reader may not see. */
+/**
+ * Returns the keys (staff category, department and number) of the existing positions with these numbers, including
+ * positions that the user may not see.
+ */
 export const loadUsedPositionKeys = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
   new Set((await listPositionsByNumber(db, numbers)).map(positionIdentityKey))
 

@@ -25,7 +25,7 @@ export const positionLevels: readonly PositionLevel[] = [
   ...new Set(positionTypes.flatMap((type) => levelsByPositionType[type])),
 ]
 
-/** Codes that mean the same in every system (PS-03). */
+/** The position level codes that have the same meaning in all government HR systems (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
 
 /** Maps the common abbreviations of levels, written without dots, to level codes. */
@@ -36,8 +36,8 @@ const abbreviated = new Map(
 const typeAndLevel = new RegExp(`^(${positionTypes.join('|')})[/,-]?(?:ระดับ)?(.+)$`)
 
 /**
- * M means อำนวยการ in one system and บริหาร in another, and D and S are just as unclear. Only their number is certain
- * (PS-03).
+ * The level codes M, D and S are ambiguous: M means managerial (อำนวยการ) in one HR system and executive (บริหาร) in
+ * another. Only the digit after the letter is reliable (PS-03).
  */
 const ambiguousCode = /^[MSD]([12])?$/
 

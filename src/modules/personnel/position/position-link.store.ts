@@ -13,7 +13,10 @@ const seconded = 'ช่วยราชการ'
 
 type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
 
-/** The posts with one kind and number, abolished ones too: those of the official's department, and the others. */
+/**
+ * The positions that share a staff category and number, including abolished positions. `own` holds those in the
+ * official's department, and `others` the rest.
+ */
 export type PositionCandidates = {own: NumberedPost[]; others: NumberedPost[]}
 
 /** Loads the positions with these numbers, however the numbers are formatted. Does not check permissions. */
@@ -65,8 +68,8 @@ export async function loadPositionCandidates(
 }
 
 /**
- * Finds where the departments of these positions have any positions, as pairs of a department name and a unit group key
- * from `departments`.
+ * Finds the groups of units in which each of these positions' departments has any position. Each result pairs a
+ * department name with a group's key from `departments`.
  */
 async function loadDepartmentLocations(
   db: Reader,

@@ -2,7 +2,10 @@
 import {formatWithCommas, numberKey, plainNumber, searchText, thaiDigits} from '#thai'
 import {positionLevels} from './position-level.ts'
 
-/** What identifies a post. `unitId` is where the official works. Without a title, any title fits. */
+/**
+ * The values from a personnel file by which a position is looked up in the register. `unitId` is the unit where the
+ * official works. A null `positionTitle` matches any title.
+ */
 export type PositionReference = {
   personnelType: string
   positionNumber: string | null

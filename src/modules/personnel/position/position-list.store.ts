@@ -7,7 +7,7 @@ import type {KeysetCursor, PositionFilter} from './position-list.ts'
 /** `units` limits the list to these units, null for all. */
 export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
 
-/** Whether somebody in service holds the post. */
+/** Builds the SQL condition that a serving official holds the position. */
 export const isPositionOccupied = (where: ExpressionBuilder<Database, 'position'>) =>
   where.exists(
     where

@@ -59,7 +59,10 @@ async function numberProblem(
   return isTaken ? {field: 'number', message: {key: 'position.problem.numberTaken'}} : null
 }
 
-/** A post must belong to an open unit whose posts the person keeps. It may stay in its present unit. */
+/**
+ * Validates that a position's unit is not closed and that the user may edit its positions. The position's current unit
+ * is always accepted.
+ */
 async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored) return []
   const unit = await visibleUnit(tx.db, tx.ability, unitId)
@@ -142,8 +145,8 @@ export const positionChangeCorrection = positions.correction({
         after: {since},
       })
     }
-    // An abolition replaces any other change of the same date, so restore from the abolished state itself to preserve
-    // that change.
+    // To undo an abolition, take the values from the abolition's own history row instead of the previous row. The
+    // abolition replaced any other change made on the same date, which would otherwise be lost.
     const source = row.abolishedOn ? last : previous
     if (!source) throw invalidField('manner', 'personnel.mistake.first')
     const changes = {

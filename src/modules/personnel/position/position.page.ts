@@ -115,7 +115,7 @@ const factsOf = (row: PositionTable, directory: UnitDirectory, t: Translate) =>
       }),
     )
 
-/** What a state changed from the one before it. */
+/** Describes how one version in a position's history differs from the previous version. */
 function describeStateChanges(
   state: PositionStateTable,
   before: PositionStateTable | undefined,

@@ -134,7 +134,10 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     title: t(`position.verb.${name}`),
     verb: t(`position.verb.${name}Submit`),
   })
-  /** The open units in which the reader may keep posts, and the post's present one. */
+  /**
+   * Builds the unit options of the position form: the active units whose positions the user may edit, plus the
+   * position's current unit.
+   */
   async function unitWidget({state: {caller}}: Ctx, present: string | null) {
     const units = [...(await unitDirectory(deps.db)).values()].filter(
       ({id, closedOn}) =>

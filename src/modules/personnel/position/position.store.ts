@@ -54,7 +54,7 @@ const states = (db: Reader, positionId: string) =>
     .orderBy('validFrom', 'desc')
     .orderBy('id', 'desc')
 
-/** The states of a post, newest first, without corrected ones. */
+/** Lists the dated versions in a position's history, newest first, excluding versions that a correction replaced. */
 export const listPositionStates = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
   states(db, positionId).execute()
 
@@ -77,7 +77,10 @@ const stateRow = (row: Post, {from, reason, now, by}: Recorded): PositionStateTa
   supersededAt: null,
 })
 
-/** Writes the first state of new posts, and links the officials whose postings already have the number. */
+/**
+ * Writes the first history row of each new position, and links the position to officials whose personnel files already
+ * have its number.
+ */
 export async function insertInitialPositionStates(
   db: Writer,
   rows: readonly Post[],
@@ -97,7 +100,10 @@ export async function insertInitialPositionStates(
 export const supersedePositionState = (db: Writer, id: string, now: string) =>
   db.updateTable('positionState').set({supersededAt: now}).where('id', '=', id).execute()
 
-/** Adds a state that counts from a day. It supersedes `replaces`. */
+/**
+ * Adds a dated row to a position's history. If `recorded.replaces` names an existing row, that row is marked as
+ * superseded.
+ */
 export async function insertPositionState(db: Writer, row: Post, recorded: Recorded & {replaces: string | null}) {
   const {replaces, now} = recorded
   if (replaces) await supersedePositionState(db, replaces, now)
@@ -120,7 +126,10 @@ export async function linkPositionHolders(db: Writer, numbers: string[]): Promis
   for (const official of officials) await link(db, official, postOf)
 }
 
-/** The numbers of posts and of officials that were stored with a comma. */
+/**
+ * Lists the position numbers that were stored with a comma, such as '9,001', in the position register or in personnel
+ * files.
+ */
 export async function listPositionNumbersWithCommas(db: Reader): Promise<string[]> {
   const posts = await db.selectFrom('position').select('number').where('number', 'like', '%,%').execute()
   const holders = await db

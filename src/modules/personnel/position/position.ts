@@ -77,7 +77,10 @@ export function formatLevelRange({
 
 const readers = ['governor', 'deputy-governor', 'head-of-office', 'unit-head', 'chief-auditor', 'auditor'] as const
 
-/** Whoever may see a unit may read its posts. Whoever keeps the register of its people also keeps its posts. */
+/**
+ * Defines the permissions on positions. A user who may see a unit may read its positions. HR staff who maintain a
+ * unit's personnel files may also edit its positions.
+ */
 export const positionAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind === 'nobody') return
   if (actor.kind !== 'account') {

@@ -38,7 +38,7 @@ export type PositionTable = PositionColumns & {
   version: number
 }
 
-/** The state of a post from a day on (null: the first day is not known) until the next one. */
+/** One version in a position's history. It applies from `validFrom` (null if unknown) until the next version starts. */
 export type PositionStateTable = PositionColumns & {
   id: string
   positionId: string

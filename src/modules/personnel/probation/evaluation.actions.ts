@@ -13,7 +13,10 @@ import type {Probation} from './history.ts'
 /** The maximum number of probation evaluations, matching the limit of the counter in the official's form. */
 const maxEvaluations = 20
 
-/** Lists the evaluations that can be given a date: those that are counted, and the next one of each probation. */
+/**
+ * Lists the probation evaluations for which HR can enter a date: those already recorded as held, plus the next
+ * evaluation of each probation.
+ */
 export const listProbationEvaluationChoices = (probations: readonly Probation[]) =>
   probations.flatMap((probation) =>
     [...probation.evaluations, null].slice(0, maxEvaluations).map((stored, index) => ({

@@ -10,7 +10,10 @@ export type Probationer = ProbationProgress & Pick<OfficialTable, 'id' | 'create
 
 type ResultOrder = {action: string; heldBefore: string | null; orderedOn: Day | null; effectiveOn: Day}
 
-/** An evaluation without a stated date was made on or before `recordedOn`, when the file already counted it. */
+/**
+ * A probation evaluation. If `evaluatedOn` is null, the exact date is unknown, but the evaluation took place by
+ * `recordedOn`, when the personnel file's evaluation count first included it.
+ */
 export type ProbationEvaluation = {evaluatedOn: Day | null; recordedOn: Day}
 
 export type Probation = {
@@ -67,11 +70,15 @@ export function listProbations(
   })
 }
 
-/** Finds the first day on which the file is known to have counted an evaluation. */
+/**
+ * Finds the earliest date on which the personnel file's evaluation count is known to have included a given probation
+ * evaluation.
+ */
 function firstCountedOn(row: Probationer, past: readonly CircumstancePastTable[], since: Day, number: number): Day {
   const states = [...past, row]
   const last = states.findLastIndex(({onProbationSince}) => onProbationSince === since)
-  // Each state began when the state before it was archived. A count that was lowered again proves nothing.
+  // Each version of the probation data starts when the previous version was archived. Ignore any period after which the
+  // evaluation count was lowered again, because the higher count was then a mistake.
   const first = states.findLastIndex((state, index) => index <= last && state.probationEvaluations < number) + 1
   const instants = [row.createdAt, ...past.map(({recordedAt}) => recordedAt)].slice(first, last + 2)
   const days = first <= last ? instants.map((instant) => bangkokDay(instant)) : []

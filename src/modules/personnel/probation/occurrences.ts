@@ -1,4 +1,5 @@
-// The steps of a probation as occurrences of the rule on evaluations.
+// Lists the deadlines in an official's probation (each evaluation, and the order on the result), so that the compliance
+// rule checks each deadline separately.
 import type {Facts, LawNumbers, Occurrence} from '#core/rules'
 import type {Day} from '#thai'
 import type {Probation, ProbationEvaluation} from './history.ts'
@@ -23,7 +24,8 @@ export const probationStageKey = (index: number, stage: Stage): string =>
 export const isProbationResultKey = (key: string): boolean => key.endsWith('-result')
 
 function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed: boolean): Facts {
-  // An order that confirms the appointment follows the evaluations, so only their dates are unknown.
+  // If an order says that the official passed probation, assume that the evaluations took place, and treat their dates
+  // as unknown rather than missed.
   if (!evaluation && hasPassed) return {}
   if (evaluation?.evaluatedOn === null) return {probationRecordedOn: evaluation.recordedOn}
   return {probationStepOn: evaluation?.evaluatedOn ?? null}

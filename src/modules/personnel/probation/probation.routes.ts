@@ -108,7 +108,10 @@ function probationsPage(
   }
 }
 
-/** The heading above a row if a new month begins there or the overdue ones end; otherwise null. */
+/**
+ * Returns the group heading to show above a row of the probation list, if the row starts a new month or is the first
+ * that is not overdue. Otherwise returns null.
+ */
 function sectionHeading(
   row: ProbationListItem,
   above: ProbationListItem | undefined,
@@ -159,7 +162,10 @@ function formatStatus({evaluations: {next}, standing}: ProbationListItem, today:
     : t('personnel.probation.left', {count: daysBetween(today, next)})
 }
 
-/** The numbers for each unit, with the most overdue first. Empty if there is only one unit. */
+/**
+ * Counts the probations in each unit, listing the units with the most overdue evaluations first. Returns an empty list
+ * if there is only one unit.
+ */
 function countByUnit(all: readonly ProbationListItem[], {filter, directory}: PageContext) {
   const places = new Map([...directory.keys()].map((id, at) => [id, at]))
   const units = [...Map.groupBy(all, ({unitId}) => unitId)].map(([id, rows]) => ({

@@ -56,7 +56,10 @@ function evaluationTasks({count, dueOn, named}: Group): Task[] {
   return [{...all, notice: 'none'}, ...named.map((row) => ({label, href: officialPath(row.id), ...itemOf(row)}))]
 }
 
-/** These tasks open the list, which offers both orders, because the evaluations do not record whether an official passed. */
+/**
+ * Builds the tasks for officials who await the order on their probation result. Evaluations do not record whether the
+ * official passed, so the tasks open the probation list, where HR can draft either a pass or a fail order.
+ */
 async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Group): Promise<Task[]> {
   const key = 'personnel.tile.probationOrder'
   const list = `${probationsPath}?tab=evaluated`

@@ -34,7 +34,10 @@ export const readProbationFilter = (query: OfficialListParams): ProbationFilter 
 export const probationFilterToParams = ({tab, unit}: ProbationFilter, without = ''): [string, string][] =>
   Object.entries({tab: tab === 'all' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)
 
-/** The basis of the due days: the rule for all evaluations, and the office's own setting for the first one. */
+/**
+ * The parameters for probation due dates. `all` holds the legal rule on completing the evaluations, and `firstMonths`
+ * is the office's setting for the months until the first evaluation.
+ */
 export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 
 export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<LawNumbers> {

@@ -30,9 +30,12 @@ type PrintoutData = {
   file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId' | 'studying'>
   moment: RegisterMoment | null
   today: Day
-  /** The order behind each dated row, if the reader may know it. */
+  /**
+   * The personnel order that caused each posting, salary or status row, keyed by row ID. It includes only orders that
+   * the user may see.
+   */
   orders: ReadonlyMap<string, string>
-  /** Who keeps the ก.พ.7 register, if known. */
+  /** The office that maintains the official's legal service record (ก.พ.7), or null if unknown. */
   keeper: string | null
 }
 

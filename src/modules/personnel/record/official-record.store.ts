@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 
-/** Who keeps the register for the holder of a post; null if not known. */
+/** Finds the office that maintains the legal service record (ก.พ.7) of a position's holder. Returns null if unknown. */
 export async function findPositionRegisterKeeper(db: Reader, positionId: string | null): Promise<string | null> {
   if (positionId === null) return null
   const post = await db.selectFrom('position').select('registerKeeper').where('id', '=', positionId).executeTakeFirst()

@@ -42,7 +42,10 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
  */
 const idOfYear = (provinceId: string, year: number): string => `${provinceId.slice(0, -4)}${year}`
 
-/** Returns the id of a year's wording. A wording that was saved under the province's own id serves the year of its saving. */
+/**
+ * Returns the ID under which the custom wording of a year's retirement announcement is stored. Wording stored under the
+ * plain province ID, without a year, is used only for the fiscal year in which it was saved.
+ */
 export async function findRetirementNoticeWordingId(db: Reader, provinceId: string, year: number): Promise<string> {
   const id = idOfYear(provinceId, year)
   if (await findCustomWording(db, noticeKind, id)) return id
@@ -50,7 +53,10 @@ export async function findRetirementNoticeWordingId(db: Reader, provinceId: stri
   return ofProvince && fiscalYearOf(bangkokDay(ofProvince.recordedAt)) === year ? provinceId : id
 }
 
-/** @throws Refusal not-found unless the id is that of a province, or of one of its coming years */
+/**
+ * Resolves the ID of a retirement announcement's wording to its province and fiscal year.
+ * @throws Refusal not-found unless the ID belongs to a province or to one of its upcoming announcements.
+ */
 async function provinceAndYear(db: Reader, id: string, today: Day) {
   for (const province of (await loadUnitDirectoryOnDate(db)).values()) {
     if (province.parentId !== null) continue

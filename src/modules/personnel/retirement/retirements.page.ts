@@ -85,7 +85,7 @@ const orderOf = ({filter, directory}: ChartData): readonly string[] => {
   return positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => `${type} ${level}`))
 }
 
-/** The table of years for the page and the print page. */
+/** Builds the table of retirements per fiscal year, for both the screen and the printout. */
 function buildYearsChart(read: ChartData, t: Translate) {
   const {filter, directory} = read
   const table: YearsTable = yearsTable(read.counted, read.years, orderOf(read))

@@ -31,7 +31,7 @@ const leavingWithin = (db: Reader, {rows, from, until}: Within) =>
     .where('status', '<>', leftService)
     .where(withoutIndex(rows))
 
-/** People in service who leave within a span, if the reader may know the day. */
+/** Counts the serving officials who retire within a date range and whose retirement date the user may see. */
 function selectRetiring(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuery) {
   let query = leavingWithin(db, {rows: visibleRetirementDates(ability), ...span})
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
@@ -148,7 +148,10 @@ export const listRetirements = (
       .limit(sql.lit(limit)),
   )
 
-/** The lines by which people will leave, in orders that the reader may read, drafts included. */
+/**
+ * Builds the query for the personnel order lines that will end an official's service in the province. It covers the
+ * orders that the user may read, including drafts.
+ */
 const selectDepartureLines = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrderLine as line')

@@ -90,9 +90,9 @@ export const rosterChoiceToQuery = ({columns, ...filters}: RosterChoice) => ({..
 type Filter = {name: RosterColumnName; passes(value: ColumnValue): boolean}
 
 /**
- * Whoever retires at the end of a fiscal year serves until 30 September, and the stored day is 1 October. The filter
- * means the last day in service, so that the range of a fiscal year finds that year's retirees. Only a range that ends
- * on 1 October means the stored day.
+ * The retirement filter compares the last day in service (30 September) rather than the stored retirement date (1
+ * October), so that a fiscal year's date range finds that year's retirees. If the range ends on 1 October, the stored
+ * date is compared instead.
  */
 function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterChoice) {
   if (to?.endsWith('-10-01')) return {from, to}

@@ -69,7 +69,9 @@ export async function openRoster(
   const isInService = ({status, retiresOn}: RosterRow) =>
     !isDepartedStatus(status) && !(day > today && retiresOn !== null && retiresOn <= day)
 
-  /** Loads what these columns need for these rows. */
+  /**
+   * Loads the extra data, such as degrees or breaks in service, that the given roster columns need for these officials.
+   */
   async function factsOf(rows: readonly RosterRow[], names: readonly RosterColumnName[]): Promise<RosterCellContext> {
     const ids = pluckIds(rows)
     const needs = new Set(ids.length > 0 ? names.map((name) => rosterColumns[name].needs) : [])

@@ -33,7 +33,10 @@ export type RosterQuery = Omit<PastOfficialListQuery, 'from' | 'back' | 'limit'>
 /** The number of officials per batch, small enough that other requests are served between batches. */
 export const rosterBatchSize = 1000
 
-/** The next officials in name order, as they stand today or, with `asOf`, on that day. */
+/**
+ * Loads the next batch of a roster's officials in name order, with today's values or, if `asOf` is given, the values on
+ * that date.
+ */
 export function rosterRows(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
   const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question.within)
   const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
@@ -65,7 +68,10 @@ export async function loadDegreesOnDate(db: Reader, ids: string[], day: Day) {
   return Map.groupBy(degrees, ({officialId}) => officialId)
 }
 
-/** The statuses up to a day, earliest first, of those among these officials who have ever left the service. */
+/**
+ * Loads the service status history up to a date, earliest first. Only officials who have left the service at some time
+ * are included.
+ */
 export async function loadLeaverStatuses(db: Reader, ids: string[], day: Day) {
   const text = `select official_id as officialId, valid_from as validFrom, status, is_elsewhere as isElsewhere
     from official_status where official_id in (select official_id from official_status where official_id in (${placeholders}) and status = ?)

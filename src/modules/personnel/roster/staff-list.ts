@@ -8,7 +8,7 @@ import {officialsPath} from '../official/official.ts'
 import {anyStatus, inService} from '../official/official-status.ts'
 import {parseRosterChoice, type RosterChoice} from './choice.ts'
 
-/** The fields of a choice that the staff list has beside its own filters. */
+/** The roster options (extra columns and filters) that the staff list supports in addition to its basic filters. */
 const detailFields = [
   'columns',
   'agency',
@@ -37,8 +37,9 @@ export const pickRosterParameters = (query: Record<string, string>): [string, st
     .flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
 
 /**
- * Returns the choice that lists the same people as an address of the staff list. A choice can be saved, so it leaves
- * out a national ID that was searched for. @throws Refusal invalid
+ * Converts the staff list's query parameters to the roster columns and filters that select the same officials. A search
+ * for a national ID is omitted, because the result can be saved.
+ * @throws Refusal invalid
  */
 export function staffListToRosterChoice(
   query: Record<string, string>,
@@ -53,7 +54,7 @@ export function staffListToRosterChoice(
   return parseRosterChoice({...details, status: status === inService ? '' : status, asOf: asOf ?? '', within}, ability)
 }
 
-/** Returns the address at which the staff list shows a choice. */
+/** Returns the URL that shows the staff list with the given roster columns and filters. */
 export function staffListPath(choice: RosterChoice): string {
   const {within, kind, status, asOf} = choice
   const details = detailFields.map((name) => [toStaffListParameter(name), choice[name]?.toString()])

@@ -34,7 +34,7 @@ import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-direct
 import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
 import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
 
-/** The open units of the provinces in which the reader serves or reads files. */
+/** Lists the active units of the provinces in which the user works or may read personnel files. */
 async function unitsFor(db: Reader, {ability, actor}: Caller) {
   const directory = await unitDirectory(db)
   const own = actor.officialId === null ? undefined : await visibleOfficial(db, ability, actor.officialId)

@@ -27,7 +27,7 @@ export const listDirectoryStaff = cached(
   },
 )
 
-/** Those in service whose post may be that of a unit's head. */
+/** Lists the serving officials whose position type or title suggests that they head a unit. */
 export const listUnitHeadCandidates = (db: Reader) =>
   db
     .selectFrom('official')

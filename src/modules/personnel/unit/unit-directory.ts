@@ -40,7 +40,10 @@ export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: D
   return office ? `${unit.name} ${office.name}` : unit.name
 }
 
-/** The unit under which the trail records an exported list: the one asked for, or else the first. */
+/**
+ * Returns the ID of the unit under which a list export is logged in the audit trail: the requested unit if it exists,
+ * or else the first unit in the directory.
+ */
 export const resolveExportUnitId = (directory: UnitDirectory, requested: string): string =>
   directory.has(requested) ? requested : ([...directory.keys()][0] ?? '')
 
@@ -50,7 +53,7 @@ export const loadUnitDirectoryOnDate = cached(
     buildUnitDirectory(on === undefined ? await allUnits(db) : await listUnitsOnDate(db, on)),
 )
 
-/** The name of each unit as its letters have it at the top, or had it on a day. */
+/** Loads the letterhead name of each unit, keyed by unit ID, as of today or of the date `on`. */
 export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
   const directory = await loadUnitDirectoryOnDate(db, on)
   return new Map(ids.map((id) => [id, directory.get(id)?.label ?? '']))

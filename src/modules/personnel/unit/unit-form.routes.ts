@@ -35,7 +35,10 @@ import {collectUnitSubtree, shippedUnits, type Unit, unitKinds, unitsPath} from 
 import {buildUnitDirectory, sortSiblingUnits, type UnitDirectory} from './unit-directory.ts'
 import {unitsForm} from './unit-table-form.ts'
 
-/** The texts and links of a page that opens or changes a unit. `follows` lists the consequences of the change. */
+/**
+ * The texts and hyperlinks of a form page that creates or changes a unit. `follows` lists the consequences of the
+ * change.
+ */
 type PageLayout = {title: string; submit: string; action: string; back: string; follows: string[]}
 
 const unitChangePage = (

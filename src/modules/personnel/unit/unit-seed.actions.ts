@@ -73,9 +73,9 @@ const seedTable = async (tx: Tx, table: ParsedTable<UnitField>): Promise<SeedCou
   })
 
 /**
- * Opens the units of a table (see `unitImportRows`) that do not exist yet, without a first day. Existing units stay as
- * they are, so importing the same table again changes nothing.
- * @throws Refusal forbidden; invalid with all problems
+ * Creates the units of an imported table that do not exist yet, with no start date. Existing units are unchanged, so
+ * importing the same table again changes nothing.
+ * @throws Refusal forbidden; invalid with all validation errors.
  */
 export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?: OnKnown): Promise<SeedCounts> {
   tx.require('import', 'Unit', {})
@@ -89,10 +89,14 @@ export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?
   return {added: added.length, known: rows.length - added.length}
 }
 
-/** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
+/**
+ * Matches each imported row to an existing unit by its parent unit and its name, ignoring differences in formatting.
+ * Unit names are unique only within one parent.
+ */
 function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: OnKnown) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${normaliseUnitName(unit.name)}`, unit]))
-  // names that other lines refer to are unique in the table
+  // Units can be keyed by name here, because a name that another row refers to has been validated as unique in the
+  // table.
   const named = new Map<string, Unit>()
   const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
   const inRegister = createRegisteredUnitFinder(known)

@@ -24,9 +24,10 @@ type NumberedUnitRow = UnitImportRow & {row: number}
 type RowProblemAt = {row: number; reason: string; values?: Message['values']; other?: number}
 
 /**
- * The units, sorted so that each comes after those it names.
- * @throws Refusal invalid with all problems, each with the number of its row as `field`: a unit or abbreviation that
- * appears twice, an unknown or ambiguous parent, or a circle
+ * Validates the rows of a unit import, and sorts them so that each unit follows the units that it belongs or reports
+ * to.
+ * @throws Refusal invalid for duplicate units or abbreviations, unknown or ambiguous parents, and cycles. Each error's
+ * `field` is its row number.
  */
 export function unitImportRows(
   {rows, reading: {sheets}}: ParsedTable<UnitField>,
@@ -109,7 +110,7 @@ function findDuplicates(rows: readonly NumberedUnitRow[]): RowProblemAt[] {
   return problems
 }
 
-/** The lines by name. A parent must match exactly one. */
+/** Groups the imported rows by unit name. A parent's name must match exactly one row. */
 function byName(rows: readonly NumberedUnitRow[]): Map<string, NumberedUnitRow[]> {
   return Map.groupBy(rows, ({name}) => normaliseUnitName(name))
 }

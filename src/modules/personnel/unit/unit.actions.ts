@@ -48,7 +48,10 @@ async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>
   return {unit: current, units}
 }
 
-/** Whoever moves a unit must also have the permission at its new place. @throws Refusal forbidden */
+/**
+ * Checks that a user who moves a unit also has permission on its new parent.
+ * @throws Refusal forbidden
+ */
 function requireParentPermission(tx: Tx, units: readonly Unit[], id: string | null): void {
   const place = units.find((each) => each.id === id)
   if (place) tx.require('open', 'Unit', place)
@@ -87,7 +90,11 @@ export async function rejectDuplicateAbbreviation<T>(write: Promise<T>): Promise
   }
 }
 
-/** Opens a unit under another. @returns its id @throws Refusal forbidden; invalid with all problems */
+/**
+ * Creates a unit under a parent unit.
+ * @returns The new unit's ID.
+ * @throws Refusal forbidden; invalid with all validation errors.
+ */
 export async function openUnit(tx: Tx, {since, ...input}: NewUnit): Promise<string> {
   const parent = await visibleUnit(tx.db, tx.ability, input.parentId)
   if (!parent) throw invalidField('parentId', 'form.choiceUnknown')
@@ -250,8 +257,8 @@ async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | u
 }
 
 async function withdrawChange(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
-  // A closure replaces any other change of the same date, so restore from the closed state itself to preserve that
-  // change.
+  // To undo a closure, take the values from the closure's own history row instead of the previous row. The closure
+  // replaced any other change made on the same date, which would otherwise be lost.
   const source = last.closed === 1 ? last : previous
   if (!source) throw invalidField('manner', 'personnel.mistake.first')
   const state = toOpenUnitState(source)

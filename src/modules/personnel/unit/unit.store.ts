@@ -48,7 +48,7 @@ export async function lockProvince(db: Writer, provinceId: string): Promise<void
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', provinceId)).execute()
 }
 
-/** The states on a day, one for each unit that existed then. */
+/** Loads the history row that was valid on a date for each unit that existed then. */
 async function statesOn(db: Reader, day: Day): Promise<(UnitState & {unitId: string})[]> {
   const rows = await db
     .selectFrom('unitState')
@@ -143,7 +143,10 @@ export async function insertUnits(db: Writer, units: Unit[], now: string): Promi
 export const supersedeUnitState = (db: Writer, id: string, now: string) =>
   db.updateTable('unitState').set({supersededAt: now}).where('id', '=', id).execute()
 
-/** Adds a state that counts from a day. It supersedes one that began on the same day, or the one it corrects. */
+/**
+ * Adds a row to a unit's history, valid from the date `from`. If `replaces` names an existing row, that row is marked
+ * as superseded.
+ */
 export async function insertUnitState(
   db: Writer,
   unitId: string,

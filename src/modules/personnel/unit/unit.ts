@@ -9,7 +9,10 @@ import type {UnitStateTable, UnitTable} from '../tables.ts'
 export const unitKinds = ['province', 'provincial-office', 'agency', 'district-office', 'group', 'audit-unit'] as const
 export type UnitKind = (typeof unitKinds)[number]
 
-/** Whether a unit is part of a larger one and is named together with it. */
+/**
+ * Returns true if the unit is a work group or an audit unit within an office. Such a unit is displayed together with
+ * its office's name.
+ */
 export const isGroup = ({kind}: {kind: string}): boolean => kind === 'group' || kind === 'audit-unit'
 
 export const unitsPath = '/personnel/units'

@@ -64,7 +64,10 @@ function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
   }
 }
 
-/** Refuses empty cells in columns that the file has. The other fields are checked later against the stored official. */
+/**
+ * Rejects a civil servant's empty position cells, but only in columns that the workbook has. Fields without a column
+ * are checked later against the official's stored values.
+ */
 function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilField[] {
   const empty = civilFields.filter((field) => fields[field] === null)
   const isCertain = has('personnelType')

@@ -1,6 +1,6 @@
 import type {Column} from '#lib/tables'
 
-/** The columns by which a table says whom each row is about. */
+/** The import columns that identify the official in each row: national ID and name. */
 export const personColumns: readonly Column[] = [
   {
     field: 'nationalId',

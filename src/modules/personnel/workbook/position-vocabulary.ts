@@ -42,7 +42,8 @@ const unsupportedCategoryPattern = /^\d*(?:พนักงานกระทร�
 
 export const staffCategoryVocabulary: Vocabulary = {
   ...kinds,
-  // Do not infer the category from a title that mentions civil servants, because such lists often include other staff.
+  // Do not infer the staff category from a sheet heading that mentions civil servants, because such lists often include
+  // other staff.
   inTitle: (title) =>
     /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
   read: (value, within): string | UnknownValueError =>

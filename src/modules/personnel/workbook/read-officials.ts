@@ -9,7 +9,7 @@ import type {ImportUnit} from './unit-lookup.ts'
 
 export type WorkbookParseOptions = {
   units: readonly ImportUnit[]
-  /** Today, for ages, future days and the salary table in force. */
+  /** Today's date. It is used to check ages, to reject future dates and to choose the salary table in force. */
   today: Day
   answers?: ImportAnswers
 }

@@ -25,7 +25,10 @@ export function readTitleCell(text: string, firstName: string): CellParseResult<
   )
 }
 
-/** The first name, without the title if that is repeated there. */
+/**
+ * Parses a first name. If the cell starts with the same personal title as the row's title column, that title is
+ * removed.
+ */
 export function readFirstNameCell(text: string, title: string | null): CellParseResult<string> {
   const split = title === null ? null : splitTitle(text)
   return readName('firstName', split && split.title === title ? split.rest : text)
@@ -39,6 +42,6 @@ function readName(field: 'firstName' | 'surname', text: string): CellParseResult
   return read.ok ? validCell(read.name) : invalidCell(read.problem)
 }
 
-/** The problem of an empty cell that is required. */
+/** Builds the error message for a required cell that is empty. */
 export const missingCellMessage = (field: Parameters<typeof personnelColumnHeading>[0]) =>
   workbookMessage('cell.missing', {column: personnelColumnHeading(field)})

@@ -40,7 +40,10 @@ export function readPositionTypeCell(text: string): CellParseResult<PositionType
   return read.ok ? validCell(read.type) : read
 }
 
-/** The level, null if the cell is empty. A level written as a code also gives the type. */
+/**
+ * Parses a position level, or gives null for an empty cell. A level may be written as a code that also identifies the
+ * position type, so the result includes the type.
+ */
 export function readLevelCell(
   text: string,
   type: PositionType | null,
@@ -50,7 +53,10 @@ export function readLevelCell(
   return read.ok ? validCell({level: read.level, type: read.type}) : read
 }
 
-/** The problem of an empty type. The hint names the types that fit the level. */
+/**
+ * Builds the error for an empty position type cell. If the row's position level exists in only one type, the hint names
+ * that type. Otherwise the hint lists all types.
+ */
 export function missingPositionTypeError(level: PositionLevel | null) {
   const only = level === null ? null : typeOfLevel(level)
   const hint = only

@@ -158,7 +158,10 @@ export function readNameCells({cell, take}: FieldCells) {
   return {title, firstName, surname: take('surname', readSurnameCell(cell('surname')))}
 }
 
-/** Reads the days of birth and entry, which must fit together. */
+/**
+ * Parses an official's date of birth and date of entering government service, and checks that the two dates are
+ * consistent.
+ */
 export function readBirthAndEntryDates({cell, take}: FieldCells, today: Day) {
   const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
   const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
@@ -167,7 +170,9 @@ export function readBirthAndEntryDates({cell, take}: FieldCells, today: Day) {
   return {birthDate, enteredOn}
 }
 
-/** Reads the cells that depend on no other. */
+/**
+ * Parses the cells that can be validated without looking at other cells, such as salary, education and phone number.
+ */
 export const readRemainingOfficialCells = ({cell, take}: FieldCells) => ({
   salary: take('salary', readSalaryCell(cell('salary'))),
   positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince')),

@@ -36,11 +36,11 @@ export type ParsedOfficialRow = {
   /** The row's position in the workbook, which `decodeRowPosition` converts to a sheet and row number. */
   row: number
   official: ParsedOfficial
-  /** The fields for which the file has columns. The others keep what is stored. */
+  /** The fields for which the workbook has columns. The import leaves the official's other fields unchanged. */
   present: readonly OfficialField[]
   /**
-   * Whether the workbook has no group column (กลุ่มงาน), in which case an official keeps their group if the office is
-   * unchanged.
+   * True if the workbook has no column for the work group (กลุ่มงาน), a subdivision of an office. An official who stays
+   * in the same office then also stays in their current work group.
    */
   groupOpen: boolean
   /**

@@ -11,7 +11,7 @@ export type FieldCells = {
   has(field: PersonnelColumnField): boolean
   /** Returns the field's cleaned text, or '' if it is empty or missing. */
   cell(field: PersonnelColumnField): string
-  /** The value of a cell; undefined if it is bad, in which case the problem is added. */
+  /** Unwraps the result of parsing a cell. If the cell is invalid, records the error and returns undefined. */
   take<Value>(field: PersonnelColumnField, read: CellParseResult<Value>): Value | undefined
   warn(field: PersonnelColumnField, problem: Message): void
 }

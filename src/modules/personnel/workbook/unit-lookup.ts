@@ -55,7 +55,7 @@ export function unitLookup(units: readonly ImportUnit[]) {
     byId,
     above,
     officeOf,
-    /** The keys of the names by which an office is called. */
+    /** Returns the normalised variants of an office's name under which the office can be looked up. */
     namesOf: (office: ImportUnit): string[] => officeKeys(office, provinceOf(office)),
     /** Finds all units with this name, ignoring a department or ministry written after it. */
     named: (text: string): readonly ImportUnit[] =>

@@ -19,15 +19,17 @@ export const dataCopyExclusionReasons = [
 ] as const
 
 /**
- * The permission check for including a row in a copy of personal data. The data subject, and anyone who makes the copy
- * for them, must be allowed to read the record of one of the `subjects` whose id is in the column `by`, or else the row
- * itself. With `isHis`, the data subject always receives the row.
+ * The permission check that decides whether a row is included when a person requests a copy of their personal data. The
+ * column `by` holds the ID of the record to check, and `subjects` lists that record's possible types. The checked
+ * record may be the row itself. Both the person and any user who makes the copy for them must be allowed to read the
+ * record. If `isHis` is set, the person's own permission is not checked.
  */
 export type DataCopyPermission = {subjects: string[]; by: string; isHis?: true}
 
 /**
- * Whether a table's rows appear in a person's copy of their data: excluded for a reason, subject to a permission check,
- * or (`selfOnly`) only in a copy that the person makes themselves.
+ * Decides whether a table's rows are included when a person requests a copy of their personal data. The value is a
+ * reason for excluding the rows, a permission check, or `himself`, which includes the rows only if the person downloads
+ * the copy personally.
  */
 export type DataCopyRule = (typeof dataCopyExclusionReasons)[number] | 'himself' | DataCopyPermission
 

@@ -37,7 +37,7 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
   return `${nature ?? pendingDetailsText}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
-/** The print pages below a breach's `/papers`. */
+/** The URLs of a data breach's printable letters, relative to the breach's `/papers` path. */
 export const breachPrintPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
 
 const authorOf =
@@ -104,7 +104,10 @@ export const breachNoticeTemplate: DocumentTemplate = {
   unkept: async () => [],
 }
 
-/** The draft of the next supplement. Nothing is archived under its name. */
+/**
+ * The template for drafting a supplement, a follow-up letter that adds information to a data breach notice. It is used
+ * only for drafts: a sent supplement is archived with `sentBreachSupplementTemplate`.
+ */
 export const breachSupplementDraftTemplate: DocumentTemplate = {
   name: 'breach-supplement',
   view: privacyDocumentView,
@@ -116,7 +119,10 @@ export const breachSupplementDraftTemplate: DocumentTemplate = {
   unkept: async () => [],
 }
 
-/** A supplement is archived as a further edition of the notice, in the wording of its draft. */
+/**
+ * The template that archives a follow-up letter to a data breach notice once the letter is sent. The letter has the
+ * same wording as its draft, and is stored as a new version of the original notice.
+ */
 export const sentBreachSupplementTemplate: DocumentTemplate = {
   ...breachNoticeTemplate,
   async draw(deps, db, id) {

@@ -85,7 +85,7 @@ export async function describeCopiedColumns(deps: Deps, code: string, lang: Lang
   }))
 }
 
-/** The names of the units, committees, rounds and orders of these rows. */
+/** Loads the names of the units, committees, appraisal rounds and personnel orders that the rows refer to by ID. */
 export async function loadReferencedRecordNames(deps: Deps, rows: readonly PersonalDataRow[]): Promise<RecordNames> {
   const names = new Map<string, string>()
   for (const [column, subject] of Object.entries(referenceColumns)) {
@@ -179,7 +179,7 @@ async function valuesByModule(
   return [['name', 'about', 'ours', 'theirs'], await describeDifference(db, row as never)]
 }
 
-/** Labels and values of one row. */
+/** Formats one database row of personal data as pairs of a readable label and a value. */
 export async function describePersonalDataRow(
   deps: Deps,
   it: CopiedTable,

@@ -111,7 +111,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (state !== 'waiting') throw conflict('dataRequest.problem.answered')
     },
     fields: dataRequestAnswerFields,
-    // The field is shown as required but parsed as optional, so that `checkAnswer` can report a more specific error.
+    // The field is shown as required but parsed as optional, so that `validateDataRequestAnswer` can report a more
+    // specific error.
     adapt: (row) => ({
       answer: field.parsedBy(
         field.textarea(8000, {optional: answerVariant(row) === 'copy', help: true}),

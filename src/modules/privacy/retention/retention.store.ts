@@ -43,9 +43,10 @@ const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
 const unitScopedKinds = ['appraisal', 'development-plan']
 
 /**
- * Defines the retention permissions. The data protection officer sets periods and holds, but sees only the disposal
- * lists of that role's own record types. No one else sees the officer's holds on people, because a list and such a hold
- * together would reveal whom a case concerns.
+ * Defines the permissions for retention periods, disposal lists and legal holds. The data protection officer sets
+ * periods and places holds, but sees disposal lists only for the record types that the officer manages. The officer's
+ * holds on named people are hidden from all other users. Otherwise, seeing that such a hold blocks a case on a disposal
+ * list would reveal whom the case concerns.
  */
 function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})

@@ -31,7 +31,8 @@ const logRuleSubject: RuleSubject = {
   async facts({db, clock}, which, on = null) {
     const log = await findTrafficLog(db)
     const today = wallClockDate(clock)
-    // Facts exist only for today, because the log's contents on another date are unknown.
+    // The compliance rules can check the traffic log only as of today, because the log's contents on any other date are
+    // unknown.
     if (
       !log ||
       (on !== null && on !== clock.today()) ||

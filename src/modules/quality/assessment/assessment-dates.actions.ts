@@ -5,7 +5,10 @@ import {isCompleted, isReportedOnPaper} from './assessment.ts'
 
 const lateDateMessages = {completedOn: 'assessment.dates.afterReport', reportedOn: 'assessment.dates.afterSending'}
 
-/** Validates a date against `day`, the date of the step that follows it. */
+/**
+ * Returns a validation error if the date in `value` is later than `day`, the date of the assessment's next workflow
+ * stage. The check is skipped if either date is null.
+ */
 export const validateNotAfter = (
   field: keyof typeof lateDateMessages,
   value: string | null,

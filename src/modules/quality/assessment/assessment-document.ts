@@ -96,8 +96,9 @@ export function removeUnstatedVerdict(
 }
 
 /**
- * Extracts the results from a report, so that two reports can be compared. The improvement plan is left out because it
- * keeps changing. So are a self-assessment's assessors, because anyone who restores a score is added to them.
+ * Extracts the results from an assessment report, so that two versions of the report can be compared. The improvement
+ * plan is omitted because it keeps changing. A self-assessment's list of assessors is also omitted, because it names
+ * everyone who entered a score, including a user who only restored an earlier value.
  */
 export function extractComparableResults({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
   const plan = blocks.findIndex(
@@ -116,7 +117,10 @@ const defaultWording = `
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-/** Builds the report. For a comparison with a `frozen` report it uses that report's layout, so that only facts differ. */
+/**
+ * Builds the body of an assessment report. To compare current data with a report that was already submitted, pass that
+ * report as `frozen`. Its layout is then reused, so that layout changes do not show up as differences.
+ */
 export function assessmentBody(reported: AssessmentReportData, frozen?: DocumentBody) {
   const isOldLayout = frozen !== undefined && hasOldLayout(frozen)
   const {row, by, scores, actions} = reported
@@ -224,7 +228,10 @@ const standardRows = ({standards}: StandardsEdition, scores: readonly PracticeSc
   })
 }
 
-/** The gaps with their recommendations and, if there are any, the audit unit's answers. */
+/**
+ * Builds the report section that lists where the audit unit falls short of the standards, with the assessors'
+ * recommendations and any responses from the unit.
+ */
 function buildGapBlocks(by: StandardsEdition, scores: readonly PracticeScoreTable[]): DocumentBlock[] {
   const found = new Map(scores.filter(({gap}) => gap !== null).map((row) => [row.practice, row]))
   if (found.size === 0) return []

@@ -35,8 +35,9 @@ export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: A
 }
 
 /**
- * Applies the outcome of the report's approval request. A noted report makes the assessment `reported`. A returned or
- * recalled report makes it `concluded` again, so that it can be reopened.
+ * Updates an assessment when the approval request for its report ends. If the governor acknowledged the report, the
+ * status becomes `reported`. If the report was returned or recalled, the status goes back to `concluded`, so that the
+ * assessment can be reopened.
  */
 export async function applyAssessmentDecision(
   tx: Tx,
@@ -78,7 +79,8 @@ export async function sendAssessment(
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
-  // A new letter drops the verdict that an earlier version calculated.
+  // Older Mukda versions calculated a verdict automatically. If no person stated a verdict, the calculated verdict is
+  // cleared before the letter is first sent.
   const isUnstated = row.sentOn === null && statedVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
   await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
   await archiveIssuedDocument(tx, deps, assessmentLetter, id, {on: sentOn})

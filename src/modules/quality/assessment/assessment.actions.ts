@@ -241,7 +241,11 @@ type Completion = {
   event?: EventExtras
 }
 
-/** Stores the result of a locked assessment, from scores or from a report. An amendment keeps the first report's dates. */
+/**
+ * Marks an assessment as concluded and stores its result, which comes from scores entered in Mukda or from a report
+ * received from external assessors. The caller must have locked the row. When an already reported assessment is being
+ * amended, its original dates are not changed.
+ */
 export async function completeAssessment(
   tx: Tx,
   deps: Deps,
@@ -255,10 +259,11 @@ export async function completeAssessment(
   const {completedOn, reportedOn} = dates
   const actions = await listAssessmentImprovements(tx.db, row.id)
   const isPlanComplete = listsAllRecommendations && actions.filter(isImprovementActive).every(isImprovementPlanned)
-  // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
+  // If every improvement action is already planned, the improvement plan's date defaults to the last planning date, or
+  // else to the assessment's completion date. Concluding a reopened assessment does not change an existing plan date.
   const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
   const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
-  // A report that was noted on paper replaces a proposal that was recalled or returned.
+  // The governor acknowledged the report on paper, so any recalled or returned approval request in Mukda is obsolete.
   if (reportedOn) await withdrawReturnedRequest(tx, assessmentSubject, row.id)
   const noted = reportedOn ? ({state: 'reported', decisionId: null} as const) : {}
   await assessments.change(
@@ -268,7 +273,8 @@ export async function completeAssessment(
     'concluded',
     event,
   )
-  // The assessors of a later assessment may now read this one.
+  // External assessors may read the unit's earlier completed assessments. Completing this assessment therefore changes
+  // their permissions, so the permission cache is cleared.
   if (!isSelfAssessment(row)) await invalidateAllAbilities(tx)
   if (completedOn && completedOn !== row.completedOn)
     await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: row.id, unitId: row.unitId}, completedOn)

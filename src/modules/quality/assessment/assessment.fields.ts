@@ -140,7 +140,10 @@ export const validateGapAndRemedy = ({score = null, gap, remedy}: Partial<Practi
   ...(remedy === null && (gap || isLowScore(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
 ]
 
-/** The rows of the score table. `seen` identifies the score and reason that were shown. */
+/**
+ * Builds the form field for scoring several practices in one table. Each row's `seen` value identifies the score and
+ * reason that the user saw when the form was loaded.
+ */
 export const scoreRows = (codes: readonly string[], scale?: ScoringScale, options: Option[] = []) =>
   field.rows({
     keys: codes,

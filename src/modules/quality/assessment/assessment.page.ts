@@ -71,7 +71,10 @@ export type AssessmentPageData = {
   isScaleChecked: boolean
   /** The preparation steps. Null for users who may see only the assessment itself. */
   steps: readonly CycleStepTable[] | null
-  /** All assessments of the unit, because a step may lead to another one; empty when no steps are shown. */
+  /**
+   * All assessments of the audit unit, because a preparation step may link to a different assessment. Empty if the page
+   * shows no preparation steps.
+   */
   ofUnit: readonly QualityAssessmentTable[]
   actions: readonly ImprovementActionTable[] | null
   /** The follow-ups to show inline. Null for users who can open each improvement action's own page. */

@@ -219,7 +219,8 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const inUse = await readEditionInUse(db, unitId, today)
   const details = {
     row,
-    // The edition is only fixed when the assessors begin.
+    // An assessment's edition of the standards is fixed when the assessors start. During preparation, the page shows
+    // the edition currently in force.
     by: row.state === 'preparing' ? inUse : requireStandardsEdition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
     isScaleChecked: await isScaleChecked(db),

@@ -26,7 +26,8 @@ export const assessments = entity('qualityAssessment', {
     table: 'quality_assessment',
     href: assessmentPath,
     confidential: true,
-    // A later assessor reads the scan of a received report, but not its history.
+    // Attachments need only the `read` permission. The assessors of a later assessment can thus open this assessment's
+    // scanned report, although they may not see its change history.
     filesReadable: (db, ability) =>
       db
         .selectFrom('qualityAssessment')
@@ -66,7 +67,7 @@ const assessmentsOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =
 export const listUnitAssessments = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
   assessmentsOfUnit(db, {unitId})
 
-/** The latest self-assessment that the unit completed by this edition. */
+/** Finds the audit unit's latest completed self-assessment that used the given edition of the audit standards. */
 export const latestSelfAssessment = (
   db: Reader,
   unitId: string,
@@ -92,7 +93,7 @@ const answeringCountQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readon
     .orderBy('id'),
 )
 
-/** Lists the drafts of assessors that wait for an answer from these units. */
+/** Lists the external assessments whose draft results await a response from one of these audit units. */
 export const listDraftsToAnswer = async (db: Reader, unitIds: readonly string[]) =>
   unitIds.length === 0 ? [] : answeringCountQuery(db, {unitIds})
 

@@ -23,8 +23,9 @@ export const isAssessorsTurn = (state: AssessmentState): boolean =>
   state === 'preparing' || state === 'scoring' || state === 'finalising'
 
 /**
- * Whether the audit unit has had its chance to answer the draft, which the conclusion requires. Always true for a
- * self-assessment, and for an assessment on paper, where the unit answers outside Mukda.
+ * Whether the audit unit has had the chance to respond to the assessors' draft results. An assessment cannot be
+ * concluded before that. Always true for a self-assessment, and for an assessment on paper, where the unit responds
+ * outside Mukda.
  */
 export const hasUnitBeenHeard = (row: Row): boolean =>
   isSelfAssessment(row) || row.onPaper === 1 || row.state === 'finalising'
@@ -87,8 +88,8 @@ export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'd
   row.state === 'reported' && row.decisionId === null
 
 /**
- * Returns the date of a report and the fiscal year for which it counts. That is the assessment's year, unless the
- * report is dated in an earlier year.
+ * Returns the date on which an assessment was reported to the governor, and the fiscal year to which that report is
+ * attributed. This is the assessment's fiscal year, or the year of the report date if that is earlier.
  */
 export const toAssessmentReportAct = ({
   id,
@@ -102,7 +103,10 @@ export const toAssessmentReportAct = ({
 
 export const receivedReportPath = (id: string): string => `${assessmentPath(id)}/received-report`
 
-/** Whether the result was recorded from the assessors' own report, so that no score in Mukda counts. */
+/**
+ * Whether the assessment's result was entered from a report that external assessors wrote outside Mukda. Any scores
+ * entered in Mukda are then ignored.
+ */
 export const isFromReceivedReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
   assessorNames !== null
 

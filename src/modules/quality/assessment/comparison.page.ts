@@ -30,9 +30,9 @@ export const pickAssessmentsToCompare = (rows: readonly QualityAssessmentTable[]
     .slice(-maxCompared)
 
 /**
- * Returns the average score for standard `code` of edition `by` in an assessment that used edition `theirs`. Between
- * different editions, the corresponding standards from the crosswalk are averaged. Returns null when nothing was
- * scored.
+ * Returns an assessment's average score for one standard, or null if nothing was scored. `code` identifies the standard
+ * in the edition `by`. If the assessment used a different edition (`theirs`), the scores of the equivalent standards in
+ * that edition are averaged.
  */
 function findComparableAverage(
   standings: Map<string, StandardAverage>,

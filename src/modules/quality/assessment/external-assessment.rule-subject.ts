@@ -12,8 +12,8 @@ import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /**
- * A rule term that returns an office-defined parameter unchanged, so that a rule can test the parameter itself. 0 means
- * that there is no requirement.
+ * Exposes a parameter that the office has configured as a value that compliance rules can use in their conditions. A
+ * value of 0 means that there is no requirement.
  */
 const requiredNumberTerm: RuleTerm = {
   gives: 'int',
@@ -100,8 +100,9 @@ export const externalAssessmentRuleSubject: RuleSubject = {
 }
 
 /**
- * Returns the facts about the rated standards and the improvement plan. If Mukda holds no scores, a fact that no one
- * has stated is left unknown, so that it does not count as a breach.
+ * Returns the values that the compliance rules check about an assessment's coverage of the standards and its
+ * improvement plan. Without scores in Mukda, these values are known only if a user entered them. Missing values are
+ * reported as unknown, so that they do not cause a violation.
  */
 function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Facts {
   const {improvementPlanOn} = row

@@ -85,8 +85,8 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
 }
 
 /**
- * Builds a callout of the assessors' gaps while the audit unit is answering the draft, and of the unit's answers
- * afterwards.
+ * Builds a notice about the assessors' draft results. While the audit unit is responding, the notice lists the
+ * shortcomings that the assessors found. Afterwards it lists the unit's responses.
  */
 export function draftRemarksCallout({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null

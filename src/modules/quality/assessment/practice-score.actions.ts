@@ -107,7 +107,10 @@ export async function answerPractice(
   await practiceScores.change(tx, row, {answer, answeredByName: answer && tx.actor.name}, 'answered')
 }
 
-/** Returns the draft to the assessors. Whatever was not answered counts as accepted. */
+/**
+ * Sends the audit unit's responses to the draft results back to the assessors. The unit is taken to accept every score
+ * to which it did not respond.
+ */
 export async function returnAnswers(tx: Tx, id: string): Promise<void> {
   const row = await lockForAnswering(tx, id)
   await assessments.change(tx, row, {state: 'finalising'}, 'answers-returned')

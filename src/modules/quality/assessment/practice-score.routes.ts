@@ -35,7 +35,7 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const assessmentRoute = `${assessmentsPath}/:id`
 
-/** The subject under which other parts may add panels to a practice's page. */
+/** The record type name that other code uses to add panels to the page of a scored practice. */
 const practiceSubject = 'PracticeScore'
 
 export function practiceScoreRoutes(router: Routes, deps: Deps): void {

@@ -10,7 +10,10 @@ export const practiceScores = withEvents('practiceScore', {
   unlogged: ['answeredByName'],
 })
 
-/** The scores of several assessments, in no particular order. Scores that a received report replaced are left out. */
+/**
+ * Lists the practice scores of several assessments, in no particular order. Assessments whose result was entered from
+ * the external assessors' own report are skipped, because that report supersedes their scores.
+ */
 export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): Promise<PracticeScoreTable[]> =>
   ids.length === 0
     ? []

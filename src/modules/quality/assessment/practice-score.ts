@@ -55,7 +55,10 @@ export const listEditionPractices = ({standards}: StandardsEdition): StandardPra
 const scoreToPoints = (score: string | null): number | null =>
   score === null || score === notApplicable ? null : Number(score)
 
-/** The percentage that the scores so far amount to; null when none of them counts. */
+/**
+ * Calculates an assessment's overall percentage from the scores entered so far. Returns null if every practice is
+ * unscored or not applicable.
+ */
 export const calculateAssessmentResult = (rows: readonly Pick<PracticeScoreTable, 'score'>[], scale: ScoringScale) =>
   calculateScorePercent(
     scale,
@@ -64,7 +67,9 @@ export const calculateAssessmentResult = (rows: readonly Pick<PracticeScoreTable
 
 export type StandardAverage = {code: string; average: number | null; scored: number; of: number}
 
-/** The average score of each standard, over those of its practices that count. */
+/**
+ * Calculates the average score of each standard's practices, ignoring practices that are unscored or not applicable.
+ */
 export function averageScoresByStandard(rows: readonly PracticeScoreTable[]): Map<string, StandardAverage> {
   const averages = [...Map.groupBy(rows, ({standard}) => standard)].map(([code, some]): [string, StandardAverage] => {
     const points = some.map(({score}) => scoreToPoints(score)).filter((each) => each !== null)

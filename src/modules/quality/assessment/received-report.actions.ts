@@ -86,8 +86,9 @@ export async function saveReceivedReport(
 }
 
 /**
- * Chooses the edition of the standards for a received report. An assessment with a score sheet keeps its edition,
- * because the sheet applies again if the report is withdrawn.
+ * Chooses the edition of the standards to record with a report received from external assessors. If the assessment
+ * already has score rows in Mukda, its edition is not changed, because those scores become valid again if the report is
+ * withdrawn.
  */
 async function chooseEdition(tx: Tx, row: QualityAssessmentTable, {edition, completedOn}: ReceivedReport) {
   if (!(await hasScoreSheet(tx.db, row.id)))

@@ -58,8 +58,9 @@ export type QualityAssessmentTable = RecordedByColumns & {
 }
 
 /**
- * What was found about one practice. `score`: a number of the scale, 'na' when the practice does not apply, null while
- * it is open. `draftScore`: the score that the unit was asked to answer.
+ * The score and comments for one practice of an audit standard. `score` is a number on the scoring scale, 'na' if the
+ * practice does not apply, or null if not yet scored. `draftScore` is the score in the draft that was sent to the audit
+ * unit for its response.
  */
 export type PracticeScoreTable = RecordedByColumns & {
   id: string

@@ -32,7 +32,7 @@ export const assessmentScope: ResolveScope = async (db, grants) => {
 }
 
 /**
- * Splits the prefixed IDs from `assessmentScope` into assessments, engagements, units and previous external
+ * Splits the prefixed IDs from `resolveAssessmentScope` into assessments, engagements, units and previous external
  * assessments.
  */
 export function parseAssessmentScope(ids: readonly string[]): {

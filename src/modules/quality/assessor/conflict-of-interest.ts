@@ -61,7 +61,10 @@ const buildConflict = (
   message: {key: `assessor.tie.${key}`, ...(values ? {values} : {})},
 })
 
-/** Whether the cooling-off period has passed for a connection that ended on `until`. */
+/**
+ * Whether the cooling-off period has passed since an assessor's relationship with the assessed office, such as
+ * employment, ended on `until`.
+ */
 const hasCooledOff = (until: Day, {years}: AssessorConflictRecords, day: Day): boolean => addYears(until, years) < day
 
 function findEmploymentConflicts(

@@ -221,8 +221,8 @@ export const selectionWithdrawal = assessorSelections.withdrawal({
     const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
     if (!isBeforeReport(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
-    // Access is revoked only for a current or future selection. After a past selection, the account's access may belong
-    // to a later one.
+    // The account's access is revoked only if this assignment as an assessor is current or in the future. If the
+    // assignment is over, any access that the account has now may come from a later assignment.
     if (['on', 'to-come'].includes(assessorSelectionState(part, tx.today))) await revokeAccess(tx, part, reason)
     const before = {assessor: assessor?.name, office: assessor?.office}
     await assessorSelections.remove(tx, part, 'assessor-withdrawn', {before, reason})

@@ -61,7 +61,10 @@ export async function deleteSelections(db: Writer, assessmentId: string): Promis
   await db.deleteFrom('assessmentAssessor').where('assessmentId', '=', assessmentId).execute()
 }
 
-/** The unfinished assessments in which an account is an assessor on a day or later. */
+/**
+ * Lists the unfinished assessments to which an account is assigned as an assessor, if the assignment lasts until at
+ * least `day`.
+ */
 export const listAssignedAssessments = (db: Reader, accountId: string, day: string) =>
   db
     .selectFrom('qualityAssessment')

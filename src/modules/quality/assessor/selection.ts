@@ -47,7 +47,10 @@ export const isAssessmentAuthor = (
   completedOn: string | null,
 ): boolean => endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
 
-/** Whether a received report completed the assessment without naming this assessor. Titles and spaces are ignored. */
+/**
+ * Whether this assessor is missing from the names in the report that the external assessors sent. False if no such
+ * report is recorded. Personal titles and spaces are ignored when comparing names.
+ */
 export function isOmittedFromReport(
   {assessorNames}: QualityAssessmentTable,
   {name}: Pick<AssessorTable, 'name'>,

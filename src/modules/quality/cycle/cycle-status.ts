@@ -9,7 +9,10 @@ import {calculateAssessmentCycle} from './cycle.ts'
 
 type Recommendation = Pick<ImprovementActionTable, 'id' | 'assessmentId' | 'sameAsId'>
 
-/** Counts the open recommendations that an external assessor made, or under which an external recommendation is followed up. */
+/**
+ * Counts the open recommendations from external assessments. Another open recommendation is included too if an external
+ * recommendation was marked as its duplicate.
+ */
 function countExternal(open: readonly Recommendation[], linked: readonly Recommendation[], externalIds: Set<string>) {
   // A recommendation that was marked as a duplicate only after the reporting date still counts as open in its own
   // right.

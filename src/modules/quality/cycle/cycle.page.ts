@@ -12,7 +12,7 @@ type Mark = {id: string; day: Day; what: string; href: string | null; tone: stri
 type CyclePanelData = {
   cycle: AssessmentCycle
   rows: readonly QualityAssessmentTable[]
-  /** The open steps towards the next assessment. */
+  /** The unfinished preparation tasks for the next external assessment. */
   steps?: readonly CycleStepTable[]
 }
 
@@ -83,7 +83,10 @@ function summariseCycle(
 
 const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} as const
 
-/** The steps on an assessment's own page. `taskOf` is null for readers who may not change them. */
+/**
+ * Builds the table rows for the tasks that prepare an external assessment. `taskOf` returns the link to the page where
+ * a task is done, and is null for users who may not edit the tasks.
+ */
 export const cycleStepRows = (
   steps: readonly CycleStepTable[],
   ofUnit: readonly QualityAssessmentTable[],

@@ -67,7 +67,10 @@ const openSteps = cachedQuery((db: Reader, {unitIds, by}: {unitIds: readonly str
     .orderBy('cycleStep.dueOn'),
 )
 
-/** Open steps of these units that are due by a day, as long as their assessment still needs them. */
+/**
+ * Lists these audit units' unfinished preparation steps for an external assessment that are due on or before `by`.
+ * Steps that the assessment no longer needs are omitted.
+ */
 export async function listDueCycleSteps(db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> {
   const unticked = unitIds.length === 0 ? [] : await openSteps(db, {unitIds, by})
   const units = [...new Set(unticked.map(({unitId}) => unitId))]

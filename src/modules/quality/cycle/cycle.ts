@@ -38,8 +38,8 @@ export function calculateAssessmentCycle(
 type Assessment = Pick<QualityAssessmentTable, 'id' | 'unitId' | 'kind'>
 
 /**
- * The steps of this kind of assessment, counted back from the day it is due. Their names are official, so they are in
- * Thai.
+ * Builds the standard preparation steps for this type of external assessment. Each step is due a fixed number of months
+ * before `dueOn`. Step names are official text, so they default to Thai.
  */
 export const buildPreparationSteps = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang = 'th') =>
   (findExternalAssessmentKind(kind)?.steps ?? []).map(({name, documents, monthsBefore}, at) => ({

@@ -19,14 +19,14 @@ type StepTaskValues = {
 }
 
 /**
- * How many months before a step's due date a self-assessment may have been concluded and still count. The unit assesses
- * itself yearly, so an older one belongs to an earlier year.
+ * Some preparation steps require a completed self-assessment. This is the maximum age of that self-assessment, in
+ * months before the step's due date. Self-assessments are yearly, so an older one belongs to an earlier year.
  */
 const selfAssessmentValidMonths = 12
 
 /**
- * Finds the earliest self-assessment that counts for a step, so that the following year's self-assessment does not make
- * the step look late.
+ * Finds the self-assessment that completes a preparation step. The earliest suitable one is used, because taking the
+ * following year's self-assessment would make the step appear to have been completed late.
  */
 const findSelfAssessmentForStep = (dueOn: Day, rows: StepTaskValues['rows']) =>
   rows.findLast(

@@ -29,7 +29,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       files: field.files({label: 'readiness.evidence.files', accept: buildAcceptAttribute()}),
     },
     values: () => ({conforms: 'yes', fromDay: deps.clock.today()}),
-    // The title says what has to be shown, because the standard's code alone says little.
+    // The page title includes the standard's name, because its code alone does not tell the user what the evidence must
+    // prove.
     page: ({standard: code, name}, t) => ({
       title: t('readiness.evidence.new', {code, name}),
       lead: collectorsByStandard[code] ? t('readiness.evidence.lead') : requiredEvidenceText(code, t),
@@ -60,8 +61,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the standard named in the URL. Evidence is always stored under `collectedEdition`; other editions reach it
- * through their crosswalk.
+ * Loads the standard named in the URL. Evidence is always stored under the standard codes of `readinessBaseEdition`.
+ * Other editions find the evidence by mapping their codes to that edition.
  */
 async function loadStandard(ctx: Ctx, deps: Deps) {
   const standard = requireStandardsEdition(collectedEdition).standards.find(({code}) => code === ctx.params.code)

@@ -7,9 +7,9 @@ declare module '#core' {
 }
 
 /**
- * What a person says about a standard that no record can show: that the unit conforms (`conforms`) or does not, from
- * `fromDay` through `toDay`. `edition` and `standard`: as in `rules/standards`. Withdrawn evidence no longer counts
- * from that day on, but can still be read.
+ * Manually entered evidence about an audit standard, for what Mukda's records cannot prove. It states whether the audit
+ * unit conforms from `fromDay` through `toDay`. `edition` and `standard` are codes from `rules/standards`. From
+ * `withdrawnOn`, the evidence is ignored in calculations but can still be read.
  */
 export type StandardEvidenceTable = RecordedByColumns & {
   id: string

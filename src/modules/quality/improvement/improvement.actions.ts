@@ -206,7 +206,8 @@ async function unlink(tx: Tx, row: ImprovementActionTable, link: ImprovementFoll
   tx.require('plan', 'ImprovementAction', row)
   await improvements.update(tx, row, {sameAsId: null, state: row.doneOn ? 'done' : 'open'})
   await improvementFollowUps.remove(tx, link, 'follow-up-withdrawn', {reason})
-  // A plan that was complete only because of the link is incomplete again.
+  // A recommendation marked as a duplicate needs no owner or due date. Once that mark is removed, the recommendation
+  // needs both again, so the improvement plan may no longer be complete.
   const assessment = await assessments.locked(tx, row.assessmentId, null)
   if (!isImprovementPlanned(row) && assessment.improvementPlanOn && assessment.improvementPlanOn >= link.onDay)
     await assessments.change(tx, assessment, {improvementPlanOn: null}, 'dates-corrected', {reason})

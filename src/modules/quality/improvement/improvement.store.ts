@@ -36,7 +36,10 @@ export const listVisibleImprovements = (
     .orderBy('id')
     .execute()
 
-/** Lists the recommendations of an assessment, without the rows that an earlier version replaced by copies. */
+/**
+ * Lists an assessment's recommendations. Older Mukda versions carried a recommendation into a later plan by copying its
+ * row; the superseded originals are omitted.
+ */
 export const listAssessmentImprovements = (db: Reader, assessmentId: string): Promise<ImprovementActionTable[]> =>
   db
     .selectFrom('improvementAction')
@@ -91,7 +94,7 @@ const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: re
     ),
 )
 
-/** Lists the improvements of these units that have no day, or no owner who is still there. */
+/** Lists these audit units' improvement actions that have no due date, no owner, or an owner who has left. */
 export const listUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day) =>
   unitIds.length === 0 ? [] : unplannedActions(db, {unitIds, today})
 
@@ -130,7 +133,7 @@ export const listImprovementFollowUps = (db: Reader, actionId: string) => readFo
 export const readDuplicateImprovements = (db: Reader, id: string) =>
   db.selectFrom('improvementAction').selectAll().where('sameAsId', '=', id).orderBy('id').execute()
 
-/** Lists a unit's improvements that are followed up under another one. */
+/** Lists an audit unit's improvement actions that are marked as duplicates of another improvement action. */
 export const readLinkedImprovements = (db: Reader, unitId: string) =>
   db
     .selectFrom('improvementAction')
@@ -139,7 +142,10 @@ export const readLinkedImprovements = (db: Reader, unitId: string) =>
     .where('sameAsId', 'is not', null)
     .execute()
 
-/** Lists a unit's improvements that were open at the end of a day, by the dates of the events. */
+/**
+ * Lists an audit unit's improvement actions that were still open at the end of `day`. This uses the dates on which
+ * events happened, not the dates on which they were entered.
+ */
 export function readImprovementsOpenOn(db: Reader, unitId: string, day: Day) {
   const linkedLater = db
     .selectFrom('improvementFollowUp')

@@ -7,7 +7,10 @@ export const improvementSubject = 'ImprovementAction'
 export const improvementsPath = '/audit/quality/improvements'
 export const improvementPath = (id: string): string => `${improvementsPath}/${id}`
 
-/** Whether an improvement is neither closed nor followed up under another improvement. */
+/**
+ * Whether an improvement action still needs follow-up: it has not been closed, marked as a duplicate or carried into a
+ * later plan.
+ */
 export const isImprovementActive = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>
   state === 'open' || state === 'done'
 
@@ -26,6 +29,9 @@ export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day |
     .sort()
     .at(-1) ?? null
 
-/** Whether a follow-up says that its improvement continues under another one. */
+/**
+ * Whether a follow-up entry marks its improvement action as a duplicate, or as carried into a later plan. In both
+ * cases, progress is then tracked on another improvement action.
+ */
 export const isLinkingFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean =>
   kind === 'same' || kind === 'carried'

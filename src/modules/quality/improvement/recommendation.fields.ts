@@ -20,7 +20,10 @@ const rowFields = (number: number, hasPlan: boolean) => ({
 })
 export type RecommendationRow = Input<ReturnType<typeof rowFields>> & {key: string}
 
-/** Declares a row for each listed recommendation, keyed by its id, and empty rows. A row that is not sent is left alone. */
+/**
+ * Builds the form field for a list of recommendations: one row for each existing entry, keyed by ID, plus blank rows
+ * for new entries. A recommendation whose row is missing from the submitted form is not changed.
+ */
 export function recommendationRows(actions: readonly ImprovementActionTable[], ctx?: Ctx) {
   const isPresent = (id: string) =>
     ctx?.method !== 'POST' || ctx.state.body[rowField('recommendation', id)] !== undefined

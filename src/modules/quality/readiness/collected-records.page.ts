@@ -1,4 +1,4 @@
-// Links to the records that a collector looked at.
+// Builds links to the records that were checked automatically for conformance to an audit standard.
 
 import type {Translate} from '#core'
 import {conductRecordLinks} from '#modules/audit'

@@ -9,7 +9,10 @@ export type ConformanceRecords = ConductRecords & {
   assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>
 }
 
-/** The input of all collectors, as it was on `conduct.day`. An entry of `numbers` is null when no rule defines it. */
+/**
+ * The data from which all automatic conformance checks are calculated, as of the date `conduct.day`. `numbers` holds
+ * legal parameters such as required training hours; a parameter is null if no rule defines it.
+ */
 export type CollectorInput = {
   conduct: AuditUnitConduct
   assessments: readonly QualityAssessmentTable[]
@@ -31,8 +34,8 @@ export type CollectorResult<K extends keyof ConformanceRecords = keyof Conforman
 export type ConformanceCollector = (grounds: CollectorInput) => CollectorResult
 
 /**
- * Sorts records by whether they conform. `holds` gives null for those that are left out: it is too early to say, or the
- * question does not concern them.
+ * Splits records into those that conform to a standard and those that do not. The predicate `holds` returns null to
+ * skip a record that cannot be judged yet, or to which the check does not apply.
  */
 export function classifyConformance<K extends keyof ConformanceRecords, R extends ConformanceRecords[K]>(
   kind: K,

@@ -112,8 +112,8 @@ export const conformanceCollectors = {
 export type CollectorName = keyof typeof conformanceCollectors
 
 /**
- * The edition of the standards to which the collectors are mapped. Other editions use the collectors through their
- * crosswalk.
+ * The edition of the audit standards for which the automatic conformance checks are defined. Standards of other
+ * editions are first mapped to their equivalents in this edition.
  */
 export const collectedEdition = 'global-2024'
 

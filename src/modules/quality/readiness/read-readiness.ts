@@ -10,7 +10,10 @@ import type {CollectorInput} from './collector.ts'
 import {deadlineRules, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
 import {calculateReadiness, type Readiness} from './readiness.ts'
 
-/** A period: records are taken as they were on `to`, and events since `from`. */
+/**
+ * The period over which readiness for assessment is calculated. Records are read in their state on `to`, and only
+ * events from `from` through `to` are included.
+ */
 export type ReadinessPeriod = {from: Day; to: Day}
 
 /** Loads the collectors' input for each period, in the order of `spans`. At least one period is required. */
@@ -58,7 +61,10 @@ const cachedReadiness = cached(
   },
 )
 
-/** How ready the unit was on each of these days, by the records of the `years` before it. */
+/**
+ * Calculates the audit unit's readiness for a quality assessment on each of `days`. `years` is how far back from each
+ * date the records are examined. Results are cached.
+ */
 export function readReadiness(
   deps: Deps,
   {unitId, days, years}: {unitId: string; days: readonly Day[]; years: number},

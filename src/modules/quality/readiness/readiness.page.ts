@@ -173,7 +173,7 @@ export function listReadinessToDos(
   }
   for (const standard of standards)
     for (const {code, seen, asks} of listMappedReadiness(readiness, standard)) {
-      // Links use the standard codes of the edition that the user chose, not those of `collectedEdition`.
+      // Links use the standard codes of the edition that the user chose, not those of `readinessBaseEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
       if (asks)
         add(code, standard.code, () => ({label: requiredEvidenceText(code, t), href, tone: 'neutral', lacks: null}))

@@ -35,8 +35,8 @@ function meanOf(percents: readonly (number | null)[]): number | null {
 }
 
 /**
- * Calculates the readiness for each standard of `collectedEdition`. Each collector runs once, even if it serves several
- * standards.
+ * Calculates the audit unit's readiness for each standard of `readinessBaseEdition`. Each conformance check runs once,
+ * even if several standards use it.
  */
 export function calculateReadiness(grounds: CollectorInput, evidence: readonly StandardEvidenceTable[]): Readiness {
   const resultCache = new Map<CollectorName, ScoredCollectorResult>()
@@ -64,7 +64,10 @@ export function calculateReadiness(grounds: CollectorInput, evidence: readonly S
   )
 }
 
-/** The standards of the collectors' edition that correspond to a standard of any edition. */
+/**
+ * Maps a standard of any edition to the codes of the equivalent standards in `readinessBaseEdition`, the edition for
+ * which readiness is calculated.
+ */
 export const mapToCollectedCodes = ({edition, code, crosswalk}: Standard): readonly string[] =>
   edition === collectedEdition ? [code] : crosswalk
 

@@ -10,8 +10,8 @@ import {listMappedReadiness, percentText, requiredEvidenceText} from './readines
 import {type Readiness, standardReadinessPercent} from './readiness.ts'
 
 /**
- * The data for a standard's evidence panel. `past` holds the readiness on the scoring date and then, if that date
- * differs, today.
+ * The data for the panel that shows the evidence for one standard. `past` maps dates to the readiness results on those
+ * dates: first the scoring date, then today if that is a different date.
  */
 export type EvidencePanelData = {past: ReadonlyMap<Day, Readiness>; files: ReadonlyMap<string, FileView[]>}
 

@@ -1,4 +1,4 @@
-// How ready the unit is by one standard, with all records that show conformance or the contrary.
+// The page that shows the audit unit's readiness for one standard, with the conforming and non-conforming records.
 
 import {can, type Translate} from '#core'
 import type {FileView} from '#services/files'

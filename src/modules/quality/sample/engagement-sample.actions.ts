@@ -98,7 +98,10 @@ export async function drawAssessmentSample(tx: Tx, id: string, input: SamplePara
   await invalidateAllAbilities(tx)
 }
 
-/** Replaces an engagement that cannot be looked into by the next one that the same seed draws from its stratum. */
+/**
+ * Replaces a sampled audit engagement that the assessors cannot review. The replacement is the next engagement that the
+ * sample's random seed selects from the same stratum.
+ */
 export async function replaceSampledEngagement(tx: Tx, id: string, sampledId: string, {reason}: {reason: string}) {
   const assessment = await lockForSampling(tx, id)
   const sample = await findEngagementSample(tx.db, id)

@@ -34,7 +34,10 @@ export const readEditionChoice = async (db: Reader, unitId: string, edition: str
 export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Promise<StandardsEdition> =>
   findStandardsInForce(day, await readEditionChoices(db, unitId))
 
-/** Reads the bands that the unit entered, or else those of the edition's file. The shipped files have none. */
+/**
+ * Returns the score ranges that map a percentage to a suggested verdict. The audit unit's own ranges take precedence
+ * over those in the standards edition's JSON file. The files bundled with Mukda define no ranges.
+ */
 export async function readBands(db: Reader, unitId: string, {edition, scale}: StandardsEdition) {
   return parseBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
 }

@@ -1,5 +1,5 @@
-// Corrects salary results through amending orders, including the results of later rounds that built on them. A line
-// stays in force until its amendment is issued.
+// Corrects salary increases through amending orders, including later increases that were calculated from the wrong
+// salary. An official's original increase stays in force until the amending order is issued.
 import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
@@ -44,8 +44,8 @@ const t = translator('th')
 type AmendmentGrounds = {remark: string; funding: string | null}
 
 /**
- * Locks the rounds that have been ordered and that the caller may edit.
- * @returns their ids
+ * Locks the salary increase rounds whose orders have been issued and that the caller may edit.
+ * @returns the IDs of the locked rounds
  */
 async function lockOrderedRounds(tx: Tx): Promise<string[]> {
   const own = pluckIds(
@@ -61,8 +61,8 @@ async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings:
 }
 
 /**
- * Calculates a pool's budget and spending with the amended results. A pool needs no extra funding if it is over budget
- * only because a lower salary reduced the budget.
+ * Calculates a budget pool's limit and spending after the amendments. The limit is a percentage of the payroll, so
+ * correcting a salary downwards also lowers the limit. Overspending caused only by that effect needs no extra funding.
  */
 async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend[]) {
   const [{round, line}] = results as [ResultToAmend]

@@ -20,7 +20,10 @@ export const listRoundsWithOrders = (db: Reader) =>
 export const selectLinesToAmend = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', '=', 1).where('state', 'in', ['ordered', 'open'])
 
-/** The lines whose records have changed since their order, whether or not the result has to be amended. */
+/**
+ * Selects the salary increase results whose source data, such as leave or appraisal scores, changed after the order was
+ * issued. This includes results that the change does not affect.
+ */
 export const outdatedLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
 
@@ -28,8 +31,9 @@ export const setAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | nu
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
 /**
- * Lists the officials of a round's staff category who have no line in the round. An undated personnel file that was
- * added after the round is left out: it comes from a late import, and its salary usually includes the increase.
+ * Lists the officials who may be missing from a salary round: they belong to its staff category but have no row in the
+ * round. A personnel file without dated history that was created after the round is skipped. Such a file comes from a
+ * late import, and its salary usually includes the increase already.
  */
 export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
   const {from} = salaryRoundDates(round)
@@ -56,7 +60,10 @@ export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, off
   return pluckIds(rows)
 }
 
-/** The lines of an ordered round that wait for their first order, and have no amendment. */
+/**
+ * Lists the officials' rows in a salary round that are not yet covered by any order or amendment, although the round's
+ * orders have been issued.
+ */
 export function linesNeverOrdered(db: Reader, roundId: string, officialIds: string[] | null) {
   const ofRound = db.selectFrom('salaryLine').where('roundId', '=', roundId)
   return ofRound

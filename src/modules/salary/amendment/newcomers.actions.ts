@@ -1,5 +1,5 @@
-// A transfer that is recorded late can bring an official into a round whose orders are already issued. The official
-// gets a line, which is then ordered by an amendment.
+// A transfer that is recorded late can bring an official into a salary round whose orders are already issued. The
+// official is then added to the round, and receives the increase through an amending order.
 import {type Caller, type Deps, type Reader, transact} from '#core'
 import {pluckIds} from '#lib'
 import {deleteSalaryLines} from '../line/line.store.ts'
@@ -10,7 +10,10 @@ import {salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {linesNeverOrdered, listRoundsWithOrders, possibleNewcomers} from './amendment.store.ts'
 
-/** Finds who belongs in a round and has no line, and the lines of newcomers whose move was corrected or cancelled. */
+/**
+ * Finds the officials who are missing from a salary round. Also finds those who were added because of a transfer that
+ * has since been corrected or cancelled.
+ */
 async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
   const candidates = await possibleNewcomers(db, round, officialIds)
   const waiting = await linesNeverOrdered(db, round.id, officialIds)

@@ -178,7 +178,8 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   })
   // The time limit for a grievance applies only to civil servants.
   const days = isEmployeeRound(round) ? null : await grievanceDays(deps, db)
-  // Letters are not archived, so a default wording that is saved after the round's first order must not change them.
+  // Salary letters are generated afresh each time instead of being archived. They use the default wording from the time
+  // of the round's first order, so that later edits to that wording do not alter them.
   const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
   const successors = new Map<string, Awaited<ReturnType<typeof findReplacementSigner>>>()
   const letters = []

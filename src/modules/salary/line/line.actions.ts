@@ -42,7 +42,7 @@ async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: Salary
 
 type LineRef = {id: string; roundId: string; version: number}
 
-/** What changed in the answers, for the history. */
+/** Returns the old and new values of HR's changed answers about an official's eligibility, for the audit trail. */
 export function answerChanges(before: SalaryLineAnswers, after: SalaryLineAnswers) {
   const names = Object.keys(after) as (keyof SalaryLineAnswers)[]
   const of = (answers: SalaryLineAnswers) =>
@@ -75,7 +75,8 @@ export async function saveLineAnswers(
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await listRoundPools(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
-  // No one may record their own appraisal result, so the actor's own score is stored only as an answer.
+  // Users may not record their own appraisal result. A score that users enter for themselves is therefore stored only
+  // in the salary round, and is not copied to their appraisal.
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await recordTypedScore(tx, deps, {...line, round}, answers)

@@ -63,7 +63,8 @@ export function answerValues(line: SalaryLineTable) {
     if (typeof value === 'boolean') return [name, value ? 'yes' : 'no']
     return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
   }
-  // A score that was answered before the appraisal had a result must not be sent back as a correction of that result.
+  // HR may have typed a score here before the appraisal had a result. Once the appraisal has one, the typed score is
+  // not prefilled, because submitting the form would overwrite the appraisal's result.
   const answers = {
     ...parseLineAnswers(line),
     ...(parseLineRecords(line).score !== null && {firstScore: null, score: null}),

@@ -125,7 +125,9 @@ export async function linesOfPool(db: Reader, poolId: string, {text, verdict, of
     .execute()
 }
 
-/** How many people have each set of open questions. */
+/**
+ * Counts the officials in a salary round whose eligibility is undecided, grouped by the information that is missing.
+ */
 export const countUnansweredByReasons = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine')
@@ -205,8 +207,8 @@ export const listOfficialSalaryResults = (db: Reader, ability: Ability, official
     .execute()
 
 /**
- * Lists the IDs of the orders that a round's drafted lines are waiting for. If such an order was abandoned, the round
- * must be reopened for its lines.
+ * Lists the IDs of the orders in which a round's salary increases are drafted but not yet issued. If such an order is
+ * abandoned, the round must be reopened so that those increases can be drafted again.
  */
 export const awaitedOrders = (db: Reader, roundId: string) =>
   db

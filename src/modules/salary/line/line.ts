@@ -85,8 +85,9 @@ export const listAnswersAboveRecord = (
   )
 
 /**
- * Merges the facts of a line. A record takes precedence over HR's answer, and an answer over HR's declaration for the
- * whole round. The exception is an answer of `isHere: false`, which always applies.
+ * Merges the data that decides an official's eligibility for a salary increase. For each value, Mukda's records come
+ * first, then HR's answer for this official, then HR's declaration for the whole round. One answer always wins:
+ * `isHere: false`, which means that this province's governor does not order the increase.
  */
 export function resolveLineFacts(
   line: StoredFacts,
@@ -119,7 +120,10 @@ export function resolveLineFacts(
 const withoutUnknown = (facts: Record<string, string | number | boolean | null>): Facts =>
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== null))
 
-/** An unreachable limit, used when the head of the office has limited only leave or only lateness. */
+/**
+ * A limit too high to be exceeded. If the head of the office has set a maximum for only one of leave and late arrivals,
+ * this value is used for the other.
+ */
 const noLimit = 999
 
 /** Converts a line's facts to the names and units that the eligibility rules use. */
@@ -186,8 +190,8 @@ const conditionNames: Record<string, string> = {
 export const daysInAMonth = 365 / 12
 
 /**
- * Returns the worst-case facts, assuming that the agency's leave total includes none of the leave forms recorded after
- * that total.
+ * Returns the eligibility data with the highest possible leave figures. An agency's reported leave total may or may not
+ * include leave forms that were recorded later, so this function adds those forms on top.
  */
 function withLaterLeave(now: ReturnType<typeof resolveLineFacts>) {
   const worst = {...now}

@@ -193,7 +193,8 @@ function calculateServiceFacts(
   const atFirst = findRowValidOn(register.statuses.get(id), from)
   const isUndated = atFirst?.validFrom === null && [suspended, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null
-  // one day is 0.03 of a month, so two decimals never move a case over a limit
+  // Rounds a number of months to two decimals. One day is about 0.03 months, so this rounding cannot change whether an
+  // eligibility limit is met.
   const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
   return {
     monthsServed: isUndated ? null : rounded(sum(atWork, servesElsewhere, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),

@@ -167,7 +167,10 @@ function checkRow(
 
 type ReleasedScores = Awaited<ReturnType<typeof loadScoresForSalaryIncrease>>
 
-/** Copies only the scores to the lines. Other changes in the records are left for HR to review. */
+/**
+ * Copies the appraisal scores to the officials' rows in the salary round. Other changes in the officials' records are
+ * not copied, so that HR can review them first.
+ */
 async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: ReleasedScores) {
   const judging = await loadEligibilityContext(deps, tx.db, round)
   const changed = rows.flatMap(({line, answers}) => {

@@ -41,7 +41,10 @@ const scoreToReplace = async (db: Reader, ability: Ability, {round, officialId}:
 export const hasCorrectableScore = async (db: Reader, ability: Ability, line: LineInRound): Promise<boolean> =>
   (await scoreToReplace(db, ability, line))?.isFromPaper ?? false
 
-/** Asks before a typed score replaces the total that an assessor gave on screen. */
+/**
+ * Returns a confirmation question if the score that HR entered would replace a different total from an appraisal form
+ * completed in Mukda.
+ */
 export async function scoreQuestions(
   db: Reader,
   ability: Ability,
@@ -60,9 +63,10 @@ export const replacesFormMessage = (onForm: number, score: number): Message => (
 })
 
 /**
- * Records a typed score in the appraisal round. The score stays among the answers only where no round takes it.
- * @returns the line's `answers` and `recorded` afterwards
- * @throws Refusal invalid: the appraisal has another result, which the typist has not seen or cannot replace
+ * Saves a score that HR entered in a salary round as the official's appraisal result. If no appraisal round can accept
+ * the score, it is stored with HR's other answers in the salary round instead.
+ * @returns the new values of the salary line's `answers` and `recorded` columns
+ * @throws Refusal invalid: the appraisal has a different result, which the user has not seen or cannot replace
  */
 export async function recordTypedScore(tx: Tx, deps: Deps, line: LineInRound, typed: SalaryLineAnswers) {
   const {round, officialId} = line

@@ -7,7 +7,10 @@ import {poolPath, salaryLinePath} from '../round/round.ts'
 
 const maxListedPeople = 20
 
-/** Returns a link to each person's amendment form. A longer order links to its pools, whose lists can be searched. */
+/**
+ * Returns a link to the amendment form of each official in a salary order. If the order has too many officials to list,
+ * returns links to its budget pools instead, where the user can search for an official.
+ */
 export async function amendmentLinks(db: Reader, ability: Ability, orderId: string) {
   const lines = await currentLinesOfOrder(db, orderId)
   const round = lines[0] && (await salaryRoundEntity.one(db, ability, lines[0].roundId))

@@ -1,4 +1,5 @@
-// What the issued orders of a round give each person. Letters and lists take it from here, so they say what was signed.
+// Reads each official's salary increase from the issued orders. Letters and exports use these figures, so that they
+// match the signed orders.
 
 import {type Reader, translator} from '#core'
 import {
@@ -85,8 +86,8 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
       return {order, months, arrearsBefore, isAmendment: Boolean(arrears ?? order.correctsOrderId)}
     })
   /**
-   * Returns the amounts not yet sent to the paying office. A cancelled order that was already sent goes on being paid
-   * until this list arrives, and so must be refunded.
+   * Returns the arrears and refunds that have not yet been reported to the paying office. If an order was reported and
+   * later cancelled, the office keeps paying until it learns of the cancellation, so those payments must be refunded.
    */
   function unsent(issued: IssuedSalaryResult, news: readonly PayerUpdate[]) {
     const fresh = owed(issued).filter(({order}) => !sent.includes(order.id))

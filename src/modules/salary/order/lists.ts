@@ -66,7 +66,8 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
     const salary = (line.salary ?? 0) + increase.raised
     const next = forPayer ? findNextSalary(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
     const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
-    // Arrears stop with a move or an exit, but an earlier list may have made the payer pay beyond that day.
+    // Arrears are calculated only until an official transfers or leaves. If the increase was already reported to the
+    // paying office, that office may still be paying it, so a warning tells it to stop.
     const isWithdrawn = forPayer && exit && !isOrderedByProvince(line) && amounts.length > 0
     const sent = isWithdrawn ? issued.lines.findLast((each) => each.raised > 0 && sentIds.has(each.orderId)) : undefined
     const warnings = [

@@ -44,8 +44,9 @@ export async function publishRates(
 }
 
 /**
- * Records the date of the letters that have not gone out. If all have, corrects the date of the latest letters.
- * `ordersOf` limits both to the orders of that date.
+ * Records the sending date on a round's unsent salary letters. If all letters are already marked as sent, corrects the
+ * date of the most recently sent ones instead. If `ordersOf` is set, only letters for orders issued on that date are
+ * affected.
  */
 export async function recordSalaryLettersSent(
   tx: Tx,

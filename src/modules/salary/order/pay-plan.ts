@@ -23,14 +23,16 @@ export const findRowValidOn = <Row extends {validFrom: Day | null}>(rows: readon
 const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
 
 /**
- * Whether an appointment's row merely repeats an earlier salary. An appointment states the salary known to its author,
- * so it determines pay only if that salary is new.
+ * Whether a salary row written by an appointment order merely repeats an earlier salary. Such an order quotes the
+ * salary known when it was drafted, which may be outdated. The row therefore changes pay only if it states a new
+ * amount.
  */
 function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
   if (!appointmentOrderActions.some((action) => action === row.action)) return false
   const isBefore = (other: PayRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
-  // An appointment that is cancelled and issued again for a later day gives its salary anew.
+  // If an appointment was cancelled and reissued for a later date, the reissued order's salary is not treated as a
+  // repeat of the cancelled order's salary.
   const isReplaced = (other: PayRow) => other.supersededAt !== null && other.action === row.action
   return all.some((other) => other.salary === row.salary && isBefore(other) && !isReplaced(other))
 }
@@ -52,7 +54,10 @@ const isValid = ({supersededAt}: PayRow) => supersededAt === null
  */
 type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
-/** The salaries from the day of an increase until `nextOn`, when that of a later round takes over. */
+/**
+ * Calculates an official's recorded, paid and correct salary for each period from the date of an increase. The periods
+ * end at the returned `nextOn`, the date on which a later round's increase takes effect.
+ */
 export function buildPayPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
   const rows = all.filter(isValid)
   const paid = paidRows(all).filter(isValid)

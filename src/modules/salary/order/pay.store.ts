@@ -1,4 +1,4 @@
-// What files and orders say about the pay of a round's people.
+// Queries the personnel files and orders for the salaries of the officials in a salary round.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {
@@ -69,7 +69,10 @@ export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: s
   return rows.map(({details, ...row}) => ({...row, ...(parseIncreaseFigures({details}) as IncreaseFigures)}))
 }
 
-/** Salaries that are not in the files yet, by official. Later results are worked out as if they were. */
+/**
+ * Salaries from pending amendments that are not yet in the personnel files, keyed by official ID. Later rounds'
+ * increases are calculated as if these salaries already applied.
+ */
 export type PlannedSalaries = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
 
 export async function salariesBeingAmended(db: Reader): Promise<PlannedSalaries> {

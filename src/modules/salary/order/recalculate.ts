@@ -16,7 +16,9 @@ import {increaseEffectiveDate, type SalaryResult} from './order.ts'
 import {loadPayRows, loadPayrollStatus, type PlannedSalaries} from './pay.store.ts'
 import {buildPayPlan, calculateEarlierArrears, findRowValidOn, isRetiringDay, prorateByMonth} from './pay-plan.ts'
 
-/** Adds to each result the official's salary rows and the pay plan that follows from the increase. */
+/**
+ * Adds to each result the official's salary history, and the salaries that are due in each period after the increase.
+ */
 export async function addPayPlans<Each extends {line: NamedSalaryLine; increase: Increase}>(
   db: Reader,
   round: SalaryRoundTable,
@@ -40,8 +42,9 @@ export async function addPayPlans<Each extends {line: NamedSalaryLine; increase:
 }
 
 /**
- * Merges a line's frozen records with the current records. A figure that has disappeared must not change an order:
- * appraisals, for example, are destroyed after some years.
+ * Merges the data stored when an official's increase was calculated with the current data. If a value is no longer
+ * available, the stored value is used. For example, appraisals are destroyed after some years, and that must not change
+ * an issued increase.
  */
 function mergeCurrentRecords(line: NamedSalaryLine, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
@@ -56,8 +59,8 @@ function mergeCurrentRecords(line: NamedSalaryLine, now: string | undefined, isE
   const after = readJson<RecordedLineFacts>(now)
   after.score ??= before.score
   after.grade ??= before.grade
-  // Older releases took leave days or leave times from the leave forms if an agency's total lacked one of them, so that
-  // figure is kept.
+  // An agency's leave summary may lack the number of days or the number of occasions. Older Mukda versions filled in
+  // the missing number from leave forms. That stored number is preserved here.
   const pair = ['leaveDays', 'leaveTimes'] as const
   if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))
     for (const name of pair) after[name] ??= before[name]

@@ -54,8 +54,8 @@ const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number =>
   raised + (law.specialPayCounts ? specialPay : 0)
 
 /**
- * Keeps one line per official. While an amendment is pending, the more expensive edition counts, because either may end
- * up in force.
+ * Selects one salary result per official. While an amendment is pending, an official has both an original and an
+ * amended result. Either may end up in force, so the more expensive one is charged to the budget.
  */
 function pickCostliestEditions(
   lines: readonly LineFigures[],
@@ -96,8 +96,9 @@ export type PoolTotals = ReturnType<typeof calculatePoolTotals>
 type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: SalaryLaw}
 
 /**
- * Whether a line's share of the budget is excluded from a proposal. An official with open questions may still need that
- * share, and the share of a doubtful salary may not exist.
+ * Whether an official's salary is left out of the budget when Mukda proposes percentages. If eligibility is still
+ * undecided, the money is set aside for that official. If the salary looks mistyped, the budget derived from it may not
+ * exist.
  */
 const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
 

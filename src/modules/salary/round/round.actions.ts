@@ -156,7 +156,10 @@ async function hashScreenedFigures(tx: Tx, deps: Deps, round: SalaryRoundTable, 
   return screenedOn && hasAmounts ? hashRoundFigures(deps, tx.db, round) : null
 }
 
-/** Keeps the screening that the orders print equal to that of the appraisal round, when it is recorded there. */
+/**
+ * Creates an event listener that copies the screening committee's date and opinion from an appraisal round to the
+ * matching salary round, whose orders print them.
+ */
 export const syncSalaryScreening = (deps: Deps) => async (tx: Tx, events: readonly RecordedEvent[]) => {
   const ids = events.flatMap(({type, subjectId}) => (type.endsWith('.screening-recorded') ? subjectId : []))
   if (ids.length === 0) return

@@ -48,8 +48,8 @@ function bulkAnswerPath(reason: string, {round, appraisal}: SalaryRoundDetails):
 }
 
 /**
- * Builds the links to submit and issue a round's orders. One link for each step is enough, because an order's form also
- * handles the other orders in its folder.
+ * Builds the links to submit and to issue a salary round's orders. The orders are processed as a batch from the form of
+ * any one of them, so one link for submitting and one for issuing are enough.
  */
 function orderLinks({orders}: SalaryRoundDetails, t: Translate) {
   const step = (state: string, label: string, end: string) => {

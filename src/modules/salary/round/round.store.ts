@@ -113,7 +113,10 @@ export const unissuedOrders = (db: Reader) =>
     .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved'])
     .where('correctsOrderId', 'is', null)
 
-/** One order of a round for each state in which the round has unissued orders. */
+/**
+ * Returns the first order of a salary round in each of the statuses `draft`, `proposed` and `approved`. Amendments are
+ * ignored.
+ */
 export const firstUnissuedOrders = (db: Reader, roundId: string) =>
   db
     .selectFrom('personnelOrder')

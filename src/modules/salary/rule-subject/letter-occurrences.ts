@@ -6,7 +6,10 @@ import {distinctOrderDates, type IssuedLetter} from '../line/line.store.ts'
 
 export const notificationRule = 'civil-service/pay-rise-results-told'
 
-/** Returns one occurrence for each date on which orders were issued. A letter that was sent after `on` is unsent. */
+/**
+ * Builds one instance of the duty to send salary letters for each date on which orders were issued. The result is as of
+ * the date `on`, so letters sent after that date are treated as not yet sent.
+ */
 export function letterOccurrences(letters: readonly IssuedLetter[], on: Day | null): Occurrence[] {
   const nextLetter = new Map<string, Day | null>()
   const sendingDates = new Map<Day | null, (Day | null)[]>()

@@ -98,7 +98,8 @@ export async function salaryRoundResolvingForm(
   const {main} = await loadAppraisalRoundsEndingOn(deps.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const appraisal = main?.toldOn && !main.destroyedOn ? main : undefined
   if (appraisal && !appraisal.namesPublishedOn) return `${appraisal.href}/honours`
-  // The publication was late. Either letters are still owed, or only the later of its two dates can be corrected.
+  // The results were published late. If letters are still unsent, link to the letters form. Otherwise link to the form
+  // that corrects whichever was published last: the percentages or the names of the top-rated officials.
   if (!context.isPast) return letters
   return appraisal?.namesPublishedOn && appraisal.namesPublishedOn > round.publishedOn
     ? `${appraisal.href}/honours`

@@ -40,7 +40,8 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
 
 function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
   const now = resolveLineFacts(line, round)
-  // An agency's total cannot be less than the approved forms, so the forms count where the two disagree.
+  // The leave total that an agency reports cannot be lower than the sum of the approved leave forms. If it is, the sum
+  // of the forms is used.
   for (const {figure, recorded} of now.leaveContradictions ?? []) if (figure !== 'daysAway') now[figure] = recorded
   const {base, ceiling} = line
   // A draft may build on the amendment of an earlier round, which is not in the personnel file yet.
@@ -129,7 +130,9 @@ export async function loadRoundRuleRecords(
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
     const {main} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
     const {publishedOn} = round
-    // Without appraisal results, the names are published with the percentages. A destroyed appraisal has lost its date.
+    // The names of top-rated officials are normally published from the appraisal round. If that round has no results,
+    // they are published with the salary percentages, so that date is used. It is also used if the appraisal round was
+    // destroyed and its date is lost.
     const namesOn = main?.toldOn && !main.destroyedOn ? main.namesPublishedOn : publishedOn
     const facts = {
       effectiveOn: round.effectiveOn,

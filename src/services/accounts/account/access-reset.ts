@@ -17,8 +17,8 @@ export const accountsWithResetAccess = (events: readonly RecordedEvent[]): strin
   events.filter(({type}) => accessResetEventTypes.includes(type)).map(({subjectId}) => subjectId)
 
 /**
- * Returns the ids of the accounts that set up their first app or passkey in these events. A first factor is recognised
- * by the recovery codes that are created with it.
+ * Returns the IDs of the accounts that enabled two-factor authentication in these events, by adding their first
+ * authenticator app or passkey. A first setup is recognised by the recovery codes that are created with it.
  */
 export const accountsWithFirstFactor = (events: readonly RecordedEvent[]): string[] =>
   events.some(({type}) => /^identity\.factor\.\w+-added$/.test(type))

@@ -1,5 +1,5 @@
-// Builds the actor for an account, also outside a request. A job that runs later acts with the roles in force on that
-// later date.
+// Builds an account's `Actor` (its identity and roles), for requests and for background jobs. A job uses the roles that
+// the account has when the job runs, not those it had when the job was queued.
 
 import type {Actor, Caller, Deps, Reader, Tx} from '#core'
 import {mandatesInForce} from '../mandate/mandate.store.ts'

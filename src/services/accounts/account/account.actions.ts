@@ -46,8 +46,9 @@ export async function writeAccount(
 }
 
 /**
- * Builds the oversight alert for linking an account to an official, or unlinking it. Linking gives access to the
- * official's file, and unlinking lifts the restrictions on matters that concern the owner.
+ * Builds the alert that tells oversight officers that an account was linked to an official's personnel file, or
+ * unlinked from it. Both can widen access. Linking lets the user read that file. Unlinking removes the restrictions
+ * that keep the user out of cases about themselves.
  */
 export async function buildOfficialLinkAlert(tx: Tx, id: string, officialId: string | null): Promise<Alert> {
   const person = officialId === null ? null : await personById(tx.db, officialId)
@@ -124,7 +125,7 @@ export async function linkAccountToOfficial(
 
 type Closure = {reason: string; orderNumber?: string | null}
 
-/** Closes an account: its sessions and links end at once. */
+/** Closes an account. Its sessions and password setup links stop working immediately. */
 export async function closeAccount(tx: Tx, id: string, {reason, orderNumber}: Closure): Promise<void> {
   const account = await requireVisibleAccount(tx, id)
   tx.require('close', 'Account', account)

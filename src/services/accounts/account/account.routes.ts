@@ -109,7 +109,10 @@ export function assertAccountAdministrator(ctx: Ctx): void {
   if (!mayAdminister(ctx)) throw forbidden()
 }
 
-/** Whether a non-administrator is requesting their own account, as links in the audit trail lead them to do. */
+/**
+ * Whether a user who is not an administrator is requesting the administration page of their own account. This happens
+ * when they follow a link in the audit trail.
+ */
 const isOwnAccountRequest = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
 
 export async function loadRequestedAccount(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {

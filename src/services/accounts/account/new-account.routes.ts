@@ -140,8 +140,8 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
         lang: input.lang,
         officialId: person?.id ?? null,
       })
-      // The link is created before the role, as on the separate forms, so that the second person has to confirm only
-      // the role and not the link too.
+      // Create the password setup link before granting the role. A link for an account that already has a privileged
+      // role needs a second person's approval, so in this order only the role has to be approved.
       const made = await writePasswordLink(tx, id, passwordLinkExpiry(tx.now))
       const grant = toGrantInput(input)
       if (grant) await grantRoleFromForm(tx, id, grant)

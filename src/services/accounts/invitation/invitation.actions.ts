@@ -13,7 +13,10 @@ import {generateAccountName, type Invitee, invitationDays, maxInvitees} from './
 /** An official selected for invitation, with the roles to grant over that official's own office. */
 export type SelectedInvitee = {person: Invitee; roles: readonly Role[]}
 
-/** The result of inviting one official. `link` is null if the account is already in use and only received roles. */
+/**
+ * The result of inviting one official. `link` is the password setup link. It is null if the official already uses an
+ * account, which then only receives the new roles.
+ */
 export type InvitationResult = SelectedInvitee & {
   accountName: string
   link: CreatedPasswordLink | null
@@ -50,7 +53,8 @@ export async function inviteOfficials(
         ? null
         : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationDays))
     const waitingRoles = await grantMissingRoles(tx, accountId, {person, roles}, terms.reason)
-    // HR can change the email address in a personnel file, so the link for an account with a role is never emailed.
+    // Never email the password setup link of an account that has a role. HR staff can edit the email address in a
+    // personnel file, and could otherwise have the link sent to themselves.
     const mayMail = terms.byMail && person.isPlain && roles.length === 0
     const mailed =
       mayMail && link !== null && (await queueInvitationMail(tx, deps, person, {accountId, accountName}, link))
@@ -64,8 +68,8 @@ export async function inviteOfficials(
 const maxNamesInAlert = 20
 
 /**
- * Raises one alert for the whole batch, because anyone who holds the printed invitations can open these officials'
- * personnel files.
+ * Raises one alert to the oversight officers for the whole batch of invitations. Anyone who has a printed invitation
+ * can set that account's password and read the official's personnel file.
  */
 function raiseInvitationAlert(tx: Tx, invited: readonly InvitationResult[]): void {
   const names = invited.slice(0, maxNamesInAlert).map(({person}) => person.name)

@@ -76,8 +76,9 @@ function selectOfficialsInScope({db, caller: {ability}, now}: Inviter, unitIds: 
 }
 
 /**
- * Returns the inviter with `now` set back to the latest expiry of a password setup link. Queries give the same results
- * as with the current time, but can be cached until the next link expires.
+ * Makes the invitation queries cacheable. They use `now` only to tell which password setup links have expired, so `now`
+ * is replaced by the time of the most recent expiry. The results are the same, and the cache key stays constant until
+ * another link expires.
  */
 async function rewindToLastLinkExpiry({db, caller, now}: Inviter): Promise<Inviter> {
   const expired = await db
@@ -138,7 +139,8 @@ export async function listInvitees(
 
 /**
  * Suggests a head for each office that has exactly one executive or managerial official who is not a deputy. Only
- * officials who still need a link are suggested, so that inviting again does not invalidate the slips already printed.
+ * officials who still need a password setup link are suggested, because a new link would invalidate an invitation that
+ * was already printed.
  */
 export async function suggestOfficeHeads(inviter: Inviter, offices: InvitationOffice[]) {
   const soleHeads = selectInvitable(await rewindToLastLinkExpiry(inviter), pluckIds(offices))

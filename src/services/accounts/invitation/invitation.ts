@@ -43,7 +43,7 @@ export type InvitationOffice = {id: string; name: string; kind: string; unitIds:
 
 /**
  * Counts of an office's officials whom the caller may invite: the total, those who have never signed in (`unused`), and
- * those who need a link.
+ * those among them who have no valid password setup link (`needingLink`).
  */
 export type OfficeInviteeCounts = {office: InvitationOffice; all: number; unused: number; needingLink: number}
 

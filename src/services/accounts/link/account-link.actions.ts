@@ -41,8 +41,9 @@ export async function createPasswordLink(
 }
 
 /**
- * Builds the oversight alert for access to an account that no second person has confirmed. Returns undefined if the
- * account has no roles and no linked official.
+ * Builds the alert that tells oversight officers that someone gained a way into an account, such as a password setup
+ * link, without a second person's approval. Returns undefined if the account has no roles and no linked personnel file,
+ * since it then exposes nothing.
  */
 export async function buildAccountAccessAlert(tx: Tx, accountId: string, key: string) {
   const opens =

@@ -7,8 +7,8 @@ import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
 import {tokenPattern} from './account-link.ts'
 
 /**
- * The page of a one-time link. Opening it changes nothing, because mail programs and scanners may open the address
- * before its owner does.
+ * Registers the page on which a user sets a password through a one-time link. Merely opening the page does not use up
+ * the link, because mail programs and virus scanners may open it before the user does.
  */
 export function accountLinkRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'identity.link', load: (ctx) => loadLinkFromRequest(ctx, deps)})('password', {
@@ -30,8 +30,8 @@ export function accountLinkRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the password setup link for the token in the URL, and switches to its owner's language. An explicit `lang` and
- * API submissions keep their own language.
+ * Loads the password setup link for the token in the URL, and switches the page to the account owner's language. The
+ * language is not switched if the request specifies `lang` or is an API submission.
  */
 async function loadLinkFromRequest(ctx: Ctx, deps: Deps) {
   const {token = ''} = ctx.params

@@ -102,7 +102,7 @@ export async function markPasswordLinkUsed(db: Writer, id: string, now: string):
   return numUpdatedRows > 0n
 }
 
-/** Ends all open links of an account. */
+/** Revokes all of an account's unused password setup links. */
 export const endPasswordLinks = (db: Writer, accountId: string, now: string) =>
   db
     .updateTable('accountLink')

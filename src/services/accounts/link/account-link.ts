@@ -29,8 +29,9 @@ export function passwordLinkState(link: LinkTimestamps, now: string): PasswordLi
 }
 
 /**
- * Determines whether a password reset needs a second person, which it does if the account has a privileged role. If it
- * has exactly one, holders of that role (`confirmRole`) may confirm, besides the oversight officers.
+ * Determines who must approve a password reset. Approval is `needed` if the account has a privileged role, and an
+ * oversight officer can give it. If the account has exactly one such role, `confirmRole` may name that role, so that
+ * another user in the role can approve too.
  */
 export function secondPersonRequirement(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {
   const powerful = [...new Set(heldRoles.filter(isPrivilegedRole))]

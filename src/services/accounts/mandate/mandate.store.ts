@@ -35,14 +35,18 @@ export const mandatesInForce = async (db: Reader, accountId: string, day: string
   (await mandatesOn(db, {accountId, day})).map(toMandate)
 
 /**
- * Lists the ids of the accounts that have a mandate to act for an office on a date, whichever document types it covers.
+ * Lists the IDs of the accounts that are authorised to act for a position, such as governor, on a date. Every
+ * delegation or acting order (mandate) counts, whichever document types it covers.
  */
 export async function listMandateHolderIds(db: Reader, office: Office, day: string): Promise<string[]> {
   const rows = await inForce(db, day).select('accountId').distinct().where('office', '=', office).execute()
   return rows.map(({accountId}) => accountId)
 }
 
-/** Lists the start dates of an office's mandates that fall after `from` and no later than `to`. */
+/**
+ * Lists the dates on which a delegation or acting order (mandate) for a position, such as governor, takes effect. Only
+ * dates after `from` and up to `to` are included.
+ */
 export async function listMandateStartDates(db: Reader, office: Office, from: string, to: string): Promise<string[]> {
   const rows = await db
     .selectFrom('mandate')

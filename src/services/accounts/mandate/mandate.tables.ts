@@ -25,7 +25,10 @@ export type MandateTable = {
   toDay: string | null
   orderNumber: string
   orderedOn: string
-  /** The order in this system that gave the mandate; null for one entered from paper. */
+  /**
+   * The ID of the order issued in Mukda that granted this authority. Null if the order was signed on paper and the
+   * mandate was entered afterwards.
+   */
   orderId: string | null
   recordedBy: string | null
   recordedByName: string

@@ -15,8 +15,8 @@ export const normaliseFactorCode = (typed: string): string =>
 export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
 
 /**
- * The TOTP key offered to a new app. It stays the same until an app is set up with it, because a phone may reload the
- * page when its owner comes back from the app.
+ * Derives the TOTP secret that is shown when a user sets up an authenticator app. The secret stays the same until the
+ * setup is complete, because a phone may reload the page when the user switches back from the app.
  */
 export const deriveTotpKey = (keys: Keys, {id, appVersion}: MfaSession): string =>
   Secret.fromHex(blindIndex(keys, 'factor.app', `${id} ${appVersion ?? 0}`).slice(0, 40)).base32

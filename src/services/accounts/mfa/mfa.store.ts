@@ -23,8 +23,8 @@ export async function isSecondFactorRequired(db: Reader, accountId: string, day:
 }
 
 /**
- * Whether the account requires a second factor but has none. A session opened before the requirement stays valid, but
- * must not create anything that outlives the session.
+ * Whether the account is required to use two-factor authentication but has not set it up. This happens when the user
+ * signed in before the requirement began. That session stays valid, but must not be used to create lasting access.
  */
 export const lacksRequiredFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
   (await isSecondFactorRequired(db, accountId, day)) && (await listAccountFactors(db, accountId)).length === 0

@@ -129,7 +129,10 @@ export async function authenticateWithPasskey(
   return markSessionVerified(tx, session)
 }
 
-/** Re-authenticates somebody who has no factor yet. @throws Refusal invalid at `password`; too-many */
+/**
+ * Re-authenticates a user by password, for accounts that have not set up two-factor authentication.
+ * @throws Refusal invalid at `password`; too-many
+ */
 export async function reauthenticateWithPassword(deps: Deps, caller: Caller, session: MfaSession, password: string) {
   const key = buildRateLimitKey(deps, 'code', `old password ${session.accountId}`)
   await enforceRateLimit(deps, caller, key)
@@ -143,7 +146,10 @@ export async function reauthenticateWithPassword(deps: Deps, caller: Caller, ses
   })
 }
 
-/** Completes the sign-in of somebody who has no factor and needs none. @throws Refusal conflict */
+/**
+ * Completes the sign-in of a user who has not set up two-factor authentication and is not required to.
+ * @throws Refusal conflict
+ */
 export async function completeSignInWithoutFactor(tx: Tx, session: MfaSession): Promise<SessionVerification> {
   if (
     (await lockSessionFactors(tx, session)).length > 0 ||

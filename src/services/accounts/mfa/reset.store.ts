@@ -5,8 +5,8 @@ import {filterRecoveriesInScope, requireRecoveryInScope} from '../second-person/
 import type {FactorReset} from './tables.ts'
 
 /**
- * The number of days for which a reset notice is still shown after the first sign-in, because that sign-in may not have
- * been the owner's.
+ * For how many days the notice of a two-factor reset stays visible after the next sign-in. Showing it only once would
+ * not be enough: an intruder might sign in first, and the owner would never see it.
  */
 const shownDays = 30
 
@@ -68,7 +68,9 @@ export function listRecentFactorResets(db: Reader, accountId: string, now: strin
 export const insertFactorReset = (db: Writer, reset: FactorReset) =>
   db.insertInto('accountFactorReset').values(reset).execute()
 
-/** Decides a pending reset; false when somebody else has decided it. */
+/**
+ * Stores the approval or rejection of a pending two-factor reset. Returns false if another user has already decided it.
+ */
 export async function updatePendingFactorReset(
   db: Writer,
   id: string,

@@ -36,8 +36,8 @@ async function findCandidateBuckets(db: Reader, parts: string[]): Promise<number
 }
 
 /**
- * Finds all officials that each text may refer to (see `nameMatcher`), in one province or in all. The caller must check
- * permissions, and must never pick one of several matches automatically.
+ * Finds all officials that each text may refer to (see `createPersonNameMatcher`), in one province or in all. The
+ * caller must check permissions, and must never pick one of several matches automatically.
  */
 export async function findOfficialsByName(
   db: Reader,
@@ -45,7 +45,8 @@ export async function findOfficialsByName(
   texts: readonly string[],
 ): Promise<Map<string, OfficialNameMatch[]>> {
   if (texts.length === 0) return new Map()
-  // Search by the last letters: titles and spaces vary, but a name ends as it does in the register.
+  // Search by the last few letters of each name. The beginning varies with the title and spacing that the user typed,
+  // whereas the ending matches the personnel register.
   const endings = texts.map(
     (text) =>
       /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(splitNameAndPositionNumber(text).name))?.[0] ?? '',

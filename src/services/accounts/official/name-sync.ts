@@ -22,8 +22,8 @@ async function renameAsInFile(tx: Tx, account: OutdatedAccount): Promise<void> {
 const renamingEvents = /^personnel\.official\.(corrected|import|merged)/
 
 /**
- * Whether an event may have changed the official's name. The audit trail must not attribute a new name to a correction
- * of other fields.
+ * Whether an audit event may have changed the official's name. Other events must not trigger the renaming of the
+ * account, or the audit trail would wrongly show them as its cause.
  */
 async function mayHaveRenamed({db}: Tx, {type, subjectId}: RecordedEvent): Promise<boolean> {
   if (type !== 'personnel.official.corrected') return true

@@ -4,8 +4,9 @@ import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
 import {provincialHrRoles} from '../role-grant/role-grant.ts'
 
 /**
- * Lists a reminder for each HR account that is not linked to a personnel file. Only that link reliably stops HR staff
- * from handling their own file. The administrator creates the link, and the chief auditor monitors this.
+ * Lists a reminder for each HR user whose account is not linked to their own personnel file. Without that link, Mukda
+ * cannot reliably stop the user from editing their own file. The reminders go to the administrator, who links accounts,
+ * and to the chief auditor.
  */
 export async function unlinkedHrAccountTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
   if (!hasRole(actor, 'administrator', 'chief-auditor')) return []

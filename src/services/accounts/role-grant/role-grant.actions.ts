@@ -78,8 +78,8 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
 }
 
 /**
- * Whether anyone could confirm the grant: an oversight officer, HR on the basis of the signed order, or another holder
- * of the role.
+ * Whether anyone is available to approve this role assignment. That can be an oversight officer, an HR user who enters
+ * the signed appointment order, or another user with the same role.
  */
 const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
   (await hasSecondPerson(tx, secondPersonRoles, accountId)) || hasPeerConfirmer(tx, grant.role, [grant], accountId)
@@ -251,7 +251,8 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
   let alert = await buildRoleRemovalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
   if (alert && isMistake) alert = {...alert, key: 'identity.alert.mistake'}
   if (alert && lastDay) alert = {key: 'identity.alert.lastDay', values: {...alert.values, day: lastDay}}
-  // A later end date raises an alert, because it makes the holder a valid signer of more past documents.
+  // Moving the end date later alerts the oversight officers, because documents that this user signed during the added
+  // days would then count as validly signed.
   if (lastDay && lastDay > (getGrantEndDate(grant) ?? lastDay))
     alert ??= await buildAccessGainAlert(tx, grant.accountId, 'identity.alert.redated', {
       ...roleMessageValues(grant),
@@ -280,8 +281,8 @@ export async function handOverGrant(tx: Tx, {id, to, day, reason}: Responsibilit
   const lastDay = addDays(day, -1)
   if (grant.revokedAt === null || (getGrantEndDate(grant) ?? day) >= day)
     await revokeGrant(tx, id, {version: grant.version, reason, orderNumber: reason, lastDay})
-  // `toDay` is shortened too, so that the revoked role is neither offered for handover again nor restored alongside the
-  // successor's grant.
+  // Also shorten the original role assignment's planned end date (`toDay`). Otherwise the role could be offered for
+  // handover again, or be restored later so that both the old holder and the successor have it.
   const ended = await loadGrant(tx, id)
   if ((ended.toDay ?? day) >= day) await applyGrantChange(tx, ended, {toDay: lastDay}, 'end-set', {reason})
 }
@@ -295,8 +296,8 @@ export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: Responsib
   const {accountId, role, scopeKind, scopeId} = grant
   const alike = async (of: string) =>
     (await lockUnrevokedGrants(tx.db, of)).filter((other) => hasSameRoleAndScope(other, grant))
-  // Only the audit trail has the grant's original end date and the handover's reason, which identifies the successor's
-  // grants.
+  // Find the handover's event in the audit trail, which is the only place that still has the role's original end date.
+  // The event also has the reason text, by which the roles granted to the successor are recognised.
   const history = await loadRecordEvents(tx.db, 'RoleGrant', id)
   const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
   if (!cut) throw conflict('refusal.changed')
@@ -312,19 +313,23 @@ export type EndedDuty = {
   on: Day
   reason: string
   officialId: string
-  /** Whether a role or mandate continues, because it was granted for a duty other than the one that ended. */
+  /**
+   * Whether a role or delegated authority should be kept although the official has left a position. It is kept if it
+   * was granted for another position, such as the official's new one.
+   */
   stays(fromDay: Day, givenAt: string): boolean
   /**
-   * Returns the account that recorded the transfer or departure, which a background job may apply later. That account
-   * cannot acknowledge the resulting alert.
+   * Returns the ID of the user who entered the official's transfer or departure. The roles may be revoked later by a
+   * background job, so the transaction's actor may not be that user. That user may not acknowledge the resulting
+   * oversight alert.
    */
   enteredBy(): Promise<string | null>
 }
 
 /**
- * Revokes the roles granted for a duty that the official no longer has. This is automatic, so no permission is checked.
- * Roles over single records end with their records instead, and the last administrator keeps that role, because no one
- * else could grant it again.
+ * Revokes an official's roles after the official has left the position for which they were granted. This is automatic,
+ * so no permission is checked. Roles limited to a single record are not revoked here. Neither is the role of the last
+ * administrator, because nobody could grant it again.
  */
 export async function revokeGrantsForEndedDuty(
   tx: Tx,

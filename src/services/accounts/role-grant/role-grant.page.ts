@@ -71,7 +71,10 @@ export async function buildGrantRows(
 
 export type GrantRow = Awaited<ReturnType<typeof buildGrantRows>>[number]
 
-/** Lists an account's current roles that have an unusual scope, each linked to its grant. Returns null if there are none. */
+/**
+ * Builds a warning that lists an account's current roles granted over an unexpected type of unit, such as an agency
+ * role granted over the whole province. Each item links to its role assignment. Returns null if there are none.
+ */
 export async function unusualScopesNotice({db, clock}: Deps, grants: RoleGrantTable[], t: Translate) {
   const current = grants.filter((grant) => grant.scopeKind === 'unit' && !isOver(grantState(grant, clock.today())))
   const items = []
@@ -172,7 +175,7 @@ function buildParentCrumb(ctx: Ctx, {id, name}: {id: string; name: string}, mayO
   return {label: t('identity.confirmation.many'), href: '/accounts/confirmations'}
 }
 
-/** The facts of a grant: its period, its reason, and who granted, confirmed or revoked it. */
+/** Builds the details shown for a role assignment: its period, its reason, and who granted, confirmed or revoked it. */
 function buildGrantFacts(row: GrantRow, lang: Lang) {
   const t = translator(lang)
   const at = (instant: string | null) => (instant === null ? null : formatInstant(instant, lang))

@@ -111,8 +111,9 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     version: ({version}: RoleGrantTable) => version,
     view: 'accounts/role-grant/reason',
     async model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
-      // The permission is checked here and not in `load`, because it ends once the grant is decided. A late POST must
-      // report that the grant is already decided, not that it is forbidden.
+      // The permission is checked here and not in `load`, which also runs for POST. A user loses this permission once
+      // someone has decided on the role assignment. A form submitted after that should get the error 'already decided'
+      // instead of 'forbidden'.
       const {ability} = ctx.state.caller
       const may =
         verb === 'refusal' ? await canRefuseGrant(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)

@@ -170,7 +170,7 @@ export const grantsToConfirm = async (
     ? unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
     : []
 
-/** Grants that were confirmed from a signed order, the latest first. */
+/** Builds a query for the role assignments that were approved by entering an order signed on paper, newest first. */
 export const selectGrantsConfirmedByOrder = (db: Reader, ability: Ability) =>
   db
     .selectFrom('roleGrant')

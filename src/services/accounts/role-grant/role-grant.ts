@@ -35,8 +35,8 @@ export const privilegedRoles = [
 export type PrivilegedRole = (typeof privilegedRoles)[number]
 
 /**
- * The roles that routinely act as the second person, if their holders have accounts. The other oversight officers may
- * confirm too.
+ * The roles whose holders normally approve the role assignments that an administrator makes. The other oversight
+ * officers may approve them too.
  */
 export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
 
@@ -136,8 +136,9 @@ export const wasAccountOpenOn = ({closedAt, closedOn}: Closure, day: Day): boole
   closedAt === null || (closedOn ?? '') > day
 
 /**
- * Whether a role was held on a date, even if it was later revoked or the account closed. This serves to name people in
- * records. Access checks never use it, so that setting the clock back cannot revive a role.
+ * Whether a user had a role on a given date, even if the role was later revoked or the account closed. Use it to show
+ * who held a position at the time. Never use it for access checks: setting the system clock back would then restore a
+ * revoked role.
  */
 export const isGrantHeldOn = (grant: Period & Closure, day: Day): boolean =>
   wasAccountOpenOn(grant, day) &&

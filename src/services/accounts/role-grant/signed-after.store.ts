@@ -2,7 +2,10 @@ import {type Office, type Reader, rowById} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 
-/** An account's authority to sign for an office. `mandateId` is null if the account's owner is the post holder. */
+/**
+ * A user's authority to sign documents in a position, such as governor. `mandateId` identifies the delegation or acting
+ * order that gives the authority, and is null if the user holds the position personally.
+ */
 type SigningAuthority = {accountId: string; office: string; mandateId: string | null; toDay: Day | null}
 
 /**

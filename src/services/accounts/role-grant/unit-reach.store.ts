@@ -1,5 +1,6 @@
-// A role for a unit covers all units that report to it, directly or indirectly, but not those that merely belong to it.
-// It also covers units that were merged into a covered unit, so that their open work can be finished.
+// Determines which organisational units a role applies to. A role granted for a unit also applies to all units that
+// report to that unit, directly or indirectly. Only the reporting line counts, not the parent unit in the organisation
+// chart. Units merged into a covered unit are included, so that their unfinished work can be completed.
 
 import {cachedQuery, type Reader} from '#core'
 

@@ -53,8 +53,9 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     view: 'accounts/role-grant/reason',
     model(link, shown, ctx) {
-      // The permission is checked here and not in `load`, because it ends once the link is decided. A late POST must
-      // report that the link is already decided, not that it is forbidden.
+      // The permission is checked here and not in `load`, which also runs for POST. A user loses this permission once
+      // someone has approved or rejected the password setup link. A form submitted after that should get the error
+      // 'already decided' instead of 'forbidden'.
       assertCanConfirmLink(ctx, link)
       const t = translatorFor(ctx)
       const back = `/accounts/links/${link.id}`

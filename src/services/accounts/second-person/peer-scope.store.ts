@@ -1,7 +1,7 @@
-// Limits a peer, who confirms for other holders of the same role, to the peer's own units (decision 7).
-//
-// A recovery is a password link or a reset of the second factor. Its row names no unit, and the account may gain roles
-// while the recovery waits, so the account's roles are read whenever the recovery is listed, shown or decided.
+// A user may approve an account recovery (a password reset link or a two-factor reset) for a colleague with the same
+// role, but only within the approver's own units (decision 7).
+// A recovery request stores no unit, and the account may gain roles while the request is pending. The account's current
+// roles are therefore read each time the request is listed, shown or decided.
 
 import {type Ability, can, canSome, type Reader, type Role, type Tx} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
@@ -64,7 +64,10 @@ export async function requireRecoveryInScope<Row extends Recovery>(
   return inScope
 }
 
-/** Whether one person, who has signed in and is neither the actor nor the account's owner, holds `role` for all the scopes. */
+/**
+ * Whether a colleague is available to approve a change to this account. The colleague must have `role` in all the given
+ * units, must have signed in before, and must be neither the current user nor the account's owner.
+ */
 export async function hasPeerConfirmer(
   {db, actor, today}: Tx,
   role: Role,

@@ -22,7 +22,10 @@ export const selectUnexpiredMandates = (db: Reader, day: string) =>
     .where((where) => where('endedOn', 'is', null).or('endedOn', '>', day))
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
 
-/** The roles that an account holds or will hold, confirmed or not, and the offices for which it acts. */
+/**
+ * Lists the roles that an account has now or from a future date, including unconfirmed ones. Positions for which the
+ * user has a delegation or acting order are listed as roles too.
+ */
 export async function listUnexpiredRoles(db: Writer, accountId: string, day: string): Promise<Role[]> {
   const grants = (await lockUnrevokedGrants(db, accountId)).filter(({toDay}) => toDay === null || toDay >= day)
   const mandates = await selectUnexpiredMandates(db, day)

@@ -79,18 +79,19 @@ export function assertHumanActor(tx: Tx): void {
 }
 
 /**
- * Whether the user may reject a role grant: either a pending grant, or one that took effect unconfirmed and may belong
- * to a test account.
+ * Whether the user may reject a role assignment. Besides pending assignments, this covers those that took effect
+ * without a second person's approval, because the account might be a test account.
  */
 export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
   can(ability, 'confirm', 'RoleGrant', grant) ||
   (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUncheckedRole(db, grant.accountId)))
 
 /**
- * Checks that the actor may act as the second person. An account whose own role was never verified may be controlled by
- * the administrator, so it may confirm only while the office has no alternative: as the only head of HR or chief
- * auditor, or before either has signed in.
- * @returns the alert to raise when such an unverified account confirms
+ * Checks that the current user may give a second person's approval. If nobody ever verified the user's own role, the
+ * account might really be the administrator's, who could then approve their own changes. Such an account may approve
+ * only if there is no alternative: it is the only head of HR or chief auditor, or no one in those roles has signed in
+ * yet.
+ * @returns the alert to raise when an unverified account approves
  * @throws Refusal conflict
  */
 export async function checkConfirmer(tx: Tx, accountId: string, what: string): Promise<Alert | undefined> {

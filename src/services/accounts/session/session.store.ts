@@ -70,7 +70,10 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery
     .where('session.tokenHash', 'in', Object.values(hashes)),
 )
 
-/** Pads the hashes to a power of two by repeating the last one, so that only a few queries need caching. */
+/**
+ * Pads the list of token hashes to a length that is a power of two, by repeating the last hash. Each list length needs
+ * its own SQL statement, so padding keeps the number of cached statements small.
+ */
 function buildSessionQuery(hashes: readonly string[], today: Day): SessionQuery {
   const query: SessionQuery = {today}
   const count = 2 ** Math.ceil(Math.log2(hashes.length))

@@ -42,8 +42,8 @@ async function lockCounter(db: Writer, keyHash: string, limit: BackoffPolicy, no
 }
 
 /**
- * Whether a counter's failures have expired. Failures dated in the future, by a clock that was ahead, count as expired
- * too, because their wait could last for years.
+ * Whether the recorded sign-in failures are too old to count. Failures with a future timestamp, recorded while the
+ * system clock was wrong, are ignored too. They could otherwise lock the user out for years.
  */
 function hasExpired(lastAt: string, limit: BackoffPolicy, now: string): boolean {
   const age = Date.parse(now) - Date.parse(lastAt)

@@ -109,8 +109,8 @@ export async function startSession(
 }
 
 /**
- * Records a sign-in on the account and in the audit trail. From its first sign-in, an account counts as in use and as a
- * possible second person.
+ * Records a sign-in on the account and in the audit trail. Only an account that has signed in at least once counts as
+ * available to approve other users' role assignments.
  */
 export async function recordSignIn(tx: Tx, accountId: string): Promise<void> {
   await updateOwnAccount(tx.db, accountId, {lastSignInAt: tx.now})

@@ -22,8 +22,8 @@ import {signIn, signOut} from './sign-in.actions.ts'
 import {signInFields, signInWidgets, toSafeRedirectPath} from './sign-in.ts'
 
 /**
- * Registers the sign-in and sign-out routes. The sign-in form has no submission id, so a duplicate submission signs in
- * again: its response needs a session cookie too.
+ * Registers the sign-in and sign-out routes. Unlike other forms, the sign-in form has no protection against double
+ * submission. The browser uses the response to the last click, so that response must also set a session cookie.
  */
 export function signInRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {

@@ -34,7 +34,10 @@ const secondsPerDay = 86_400
  */
 export const signInRateLimits = {
   pair: {free: 5, first: 5, most: 300, forgotten: secondsPerDay},
-  /** Replaces `pair` while somebody tries the same account from many addresses. */
+  /**
+   * A stricter limit per account and IP address. It is used instead of `pair` while the account has many failed
+   * sign-ins across all addresses.
+   */
   pairUnderAttack: {free: 1, first: 30, most: 900, forgotten: secondsPerDay},
   device: {free: 5, first: 5, most: 300, forgotten: secondsPerDay},
   /** The limit per IP address. It is lenient, because many people share an office's address. */

@@ -9,8 +9,9 @@ import {authorizationUrl, type OidcChecks} from './provider.ts'
 import type {SignOnMatch} from './sign-on.actions.ts'
 
 /**
- * A sign-on in progress. `trialOf` is the administrator who runs a connection test, and `linkTo` is the account that
- * its owner is linking. `match` is set once the provider has authenticated the user but the password is still required.
+ * A single sign-on attempt in progress. `trialOf` is set during a connection test, to the administrator's account ID.
+ * `linkTo` is set when a signed-in user connects their own account to the provider. `match` is set when the provider
+ * has authenticated the user but the Mukda password is still required.
  */
 export type SignOnAttempt = OidcChecks & {
   id: string

@@ -1,4 +1,5 @@
-// A person's own sign-on link: its card on the account page, and the routes that make and remove it.
+// Lets users connect their own account to the single sign-on provider and disconnect it: the card on the account page,
+// and its routes.
 
 import {type Deps, type IdentityProvider, signOnProvider, translator} from '#core'
 import {conflict} from '#lib'
@@ -31,9 +32,9 @@ export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
     async run(tx, {id, sessionId}) {
       const isUnproven = await hasUnprovenLink(tx.db, id)
       if (!(await unlinkIdentity(tx, id))) throw conflict('signOn.own.endedAlready')
-      // Other sessions may have been opened through the linked identity, so they end too. If the identity was linked
-      // without the password, the current session also ends, because it would otherwise gain any role that the account
-      // gets later.
+      // End the account's other sessions, because they may have been opened through the disconnected identity. If the
+      // identity was connected without the account's password, end the current session too. Its user never proved that
+      // they own the account, and must not benefit from roles that it receives later.
       await endAccountSessions(tx.db, id, isUnproven ? undefined : sessionId)
     },
     flash: 'signOn.own.ended',

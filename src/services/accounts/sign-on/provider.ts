@@ -141,7 +141,7 @@ function readIdentityFromClaims(
   more: Record<string, unknown>,
 ): ProviderIdentity {
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
-  // The email address and its flag must come from the same response.
+  // Read the email address and its 'verified' flag from the same source, either the ID token or the user info response.
   const {email, email_verified, xms_edov} = token.email === undefined ? more : token
   // Microsoft Entra sends `xms_edov` instead, as a boolean or a string. It states only that the owner of the email
   // domain is verified.

@@ -1,6 +1,6 @@
-// Matches an identity at the provider to an account. HR can change the national ID in a personnel file, and the
-// administrator can link an account to another file, so a match alone never opens an account that has ever had a role
-// or mandate.
+// Matches a user of the single sign-on provider to a Mukda account. A match by national ID can be manipulated: HR can
+// edit the ID in a personnel file, and the administrator can link an account to another file. An account that has ever
+// had a role or delegated authority therefore also requires its password the first time.
 import {
   type Caller,
   type Deps,
@@ -42,8 +42,8 @@ import {
 } from './sign-on.store.ts'
 
 /**
- * The account that matches a provider identity. `next` is `signInWithProvider` if they are already linked, `link` if they can be
- * linked now, and `linkIdentityWithPassword` if the account's password is required first.
+ * The account that matches a single sign-on identity, and what happens next. `next` is 'enter' if the two are already
+ * linked, 'link' if they can be linked immediately, and 'prove' if the user must first enter the account's password.
  */
 export type SignOnMatch = {
   accountId: string
@@ -183,8 +183,9 @@ async function linkIdentity(
   )
   const {accountId, foundBy} = match
   const {name} = provider
-  // The event types differ, because access to dockets treats an identity linked without the password like the use of a
-  // password setup link.
+  // Record a different event type if the identity was linked without the account's password. Access control for
+  // confidential case files (dockets) treats that event like a password reset, as a sign that someone else may now
+  // control the account.
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
   tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
   const t = translator((await requireOpenAccount(tx.db, accountId)).lang)

@@ -58,7 +58,7 @@ export async function replaceSignOnLink(db: Writer, link: SignOnLink): Promise<v
   await db.insertInto('signOnLink').values(link).execute()
 }
 
-/** Ends the account's links; false when it had none. */
+/** Disconnects the account from all single sign-on providers. Returns false if it was not connected to any. */
 export async function endSignOnLinks(db: Writer, accountId: string): Promise<boolean> {
   const accountLinks = db.selectFrom('signOnLink').select('id').where('accountId', '=', accountId)
   if (!(await accountLinks.where('subjectHash', 'is not', null).executeTakeFirst())) return false
@@ -86,7 +86,10 @@ export async function everHadRoleOrMandate(db: Reader, accountId: string): Promi
   return Boolean((await anyIn('roleGrant')) ?? (await anyIn('mandate')))
 }
 
-/** Accounts that were ever given a role or mandate and have a link made without the password. */
+/**
+ * Lists the accounts that have ever had a role or delegated authority and were connected to the single sign-on provider
+ * without entering their password.
+ */
 export const listRoleHoldersWithUnprovenLink = (db: Reader) =>
   db
     .selectFrom('signOnLink')
@@ -101,7 +104,7 @@ export const listRoleHoldersWithUnprovenLink = (db: Reader) =>
     )
     .execute()
 
-/** How many accounts are open, and how many of them are linked. */
+/** Counts the accounts that are not closed, and how many of them are connected to this single sign-on provider. */
 export async function countLinkedAccounts(db: Reader, issuerHash: string): Promise<{accounts: number; linked: number}> {
   const {accounts, linked} = await db
     .selectFrom('account')

@@ -114,7 +114,7 @@ async function matchRow(
   const messages = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
     ...(claim && !nationalId ? [t('signOn.found.notGranted', {claim})] : []),
-    // Some providers build the email address from the national id.
+    // Mask long numbers in the email address, because some providers build the address from the national ID.
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : unmatched,
   ]

@@ -27,7 +27,11 @@ async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
   return storeFile(tx, {...emblemRecord, ...upload, bytes, category: activeEmblemCategory})
 }
 
-/** Sets the emblem of new documents. Null leaves the gap for printed stationery. @throws Refusal forbidden, invalid */
+/**
+ * Sets the emblem image that is printed on new documents. With null, documents leave the space blank, for paper with a
+ * pre-printed emblem.
+ * @throws Refusal forbidden, invalid
+ */
 export async function changeEmblem(tx: Tx, upload: Upload | null): Promise<void> {
   tx.require('change', 'Setting', {})
   const earlier = await emblemsInUse(tx.db)

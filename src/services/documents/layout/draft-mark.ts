@@ -5,7 +5,10 @@ import {childElements, containsClass, type DocumentElement, getNodeText, hasClas
 const isOwnMark = (node: DocumentElement): boolean =>
   ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(getNodeText(node).trim())
 
-/** Whether an element can hold a draft mark. The body is excluded, because typed text could look like that mark. */
+/**
+ * Whether to search this element for a 'draft' label printed by the template. The document's body is not searched,
+ * because a user could have typed the same word there.
+ */
 const mayHoldMark = (node: DocumentElement): boolean => node.tag === 'header' || hasClass(node, 'sheet-wide')
 
 const hasOwnMark = (node: DocumentElement): boolean =>
@@ -21,7 +24,8 @@ export function insertPageMark(main: DocumentElement, mark: DocumentElement): Do
   const first = childElements(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
   const children = childElements(main).flatMap((part) => {
     if (part !== first && !hasClass(part, 'garuda-room')) return [part]
-    // The mark goes inside a landscape part. Placed before it, the mark would get a portrait page to itself.
+    // If the document starts with a landscape section, put the label inside that section. Placed before it, the label
+    // would be printed alone on an extra portrait page.
     return hasClass(part, 'sheet-wide') ? [{...part, children: [mark, ...part.children]}] : [mark, part]
   })
   return {...main, children}

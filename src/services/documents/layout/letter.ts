@@ -16,7 +16,10 @@ const footGap = /(?<=[^\s·]) (?:· )?(?=กลุ่มงาน|โทร\.)/
 const footLines = (text: string): DocumentNode[] =>
   text.split(footGap).flatMap((line, at) => (at > 0 ? [lineBreak, line] : [line]))
 
-/** Gives office, unit and telephone a line each at a letter's foot, and shortens the dates that the letter cites. */
+/**
+ * Formats a letter according to the regulation on official correspondence. In the footer, the office, unit and
+ * telephone number each get their own line. The era (พ.ศ.) is removed from the dates of cited documents.
+ */
 export function completeLetter(main: DocumentElement): DocumentElement {
   if (!containsClass(main, 'letter-date')) return main
   return replaceElements(main, (node) => {

@@ -1,4 +1,5 @@
-// One sheet can hold several letters and the signer's notes. Each of these documents counts its own pages.
+// One print view can contain several documents, such as letters and a page of notes for the signer. Page numbering
+// restarts for each document.
 import {childElements, type DocumentElement, hasClass, newElement} from '../elements.ts'
 
 /**
@@ -11,7 +12,10 @@ const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
   hasClass(parts[0] ?? '', 'signer-notes') ||
   parts.some((part) => partsOfOwnDocument.some((name) => hasClass(part, name)))
 
-/** Returns the parts of each document in a sheet. A page break between two documents ends the first of them. */
+/**
+ * Splits a print view into its separate documents, and returns the elements of each. A page break between two documents
+ * belongs to the first.
+ */
 export function splitDocuments(main: DocumentElement): DocumentElement[][] {
   // Documents printed together as a folder have no page numbers, so they are not split.
   if (hasClass(main, 'together')) return [childElements(main)]

@@ -29,8 +29,9 @@ function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
 }
 
 /**
- * Adds the notes for the signer below the signature. They go on a separate, detachable page for a letter, order or
- * announcement, which leaves the office, and for an archived document, which must not change.
+ * Adds warnings for the signer to a printed document, normally below the signature. Two cases get a separate page
+ * instead. A letter, order or announcement leaves the office, so the warnings must be removable. An archived document's
+ * own pages must not change.
  */
 export function withSignerNotes(
   main: DocumentElement,

@@ -29,7 +29,10 @@ export const readStationery = async (db: Reader, today: Day): Promise<Stationery
 export const usesThaiDigits = async (db: Reader, day: Day): Promise<boolean> =>
   (await readSetting(db, 'office.thaiDigits', day)) === 'on'
 
-/** Stores the default digits in a sheet that is being archived. The text keeps its digits, so a reader can choose either kind. */
+/**
+ * Records in a document being archived whether it shows Thai or Arabic numerals by default. The text itself is not
+ * converted, so readers can still switch between the two.
+ */
 export const withDefaultDigits = (main: DocumentElement, thaiDigits: boolean): DocumentElement => ({
   ...main,
   attributes: {...main.attributes, 'data-digits': thaiDigits ? 'thai' : 'arabic'},

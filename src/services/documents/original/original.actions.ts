@@ -37,7 +37,8 @@ export async function saveSignedOriginal(
   const {letter = null, signedOn = null} = numbered ?? before ?? {}
   const row = {id, letter, signedOn, signerChanges, fileId, ...balance, version: (before?.version ?? 0) + 1}
   await (before ? updateOriginal(tx.db, row) : insertOriginal(tx.db, row))
-  // The signer's changes may quote withheld values, so the history only says whether there are any.
+  // The note of the signer's handwritten changes may quote restricted values, so the audit event records only whether
+  // such a note exists.
   const payload = ({letter, signedOn, fileId, signerChanges, closingOn, closingCount, closingAmount}: typeof row) => ({
     letter,
     signedOn,
@@ -115,6 +116,7 @@ export async function recordSignedOriginal(
     await saveSignedOriginal(tx, deps, row.id, record, saved)
   if (original?.fileId && (changes.scan || changes.removeScan))
     await replaceScan(tx.db, original.fileId, (await findSignedOriginal(tx.db, row.id))?.fileId ?? null)
-  // The number comes last, so that both the edition that was signed and the numbered edition have the original.
+  // Record the registry number last, because doing so archives a new edition. That edition inherits the scan saved
+  // above, so both editions have it.
   if (forRecord) await template.recordNumber?.(tx, deps, address.subjectId, forRecord)
 }

@@ -40,7 +40,10 @@ export async function sendScanFile(ctx: Ctx, deps: Deps, fileId: string): Promis
   await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(readFileName(deps, file))}`})
 }
 
-/** Describes the original of the shown edition. A scan in the archive takes the place of scans that are stored elsewhere. */
+/**
+ * Builds the notes about the signed paper original of the displayed document edition. If the edition has its own scan,
+ * only that scan is linked. Otherwise the notes link to scans stored elsewhere, such as with the approval request.
+ */
 export async function buildSignedOriginalNotes(
   ctx: Ctx,
   deps: Deps,

@@ -50,8 +50,8 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...unusualDateQuestions(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
-      // The stored signer's changes are kept if the field was not submitted. The form omits that field if the changes
-      // were withheld when it was opened, even if the user may read them now.
+      // Keep the stored note of the signer's handwritten changes if its field was not submitted. The field is missing
+      // if the user was not allowed to read the note when the form was opened, even if they are allowed now.
       const isLeftOut = scanRefusal === null && ctx.state.body.signerChanges === undefined
       const signerChanges = input.signerChanges ?? (scanRefusal || isLeftOut ? original?.signerChanges : null)
       return recordSignedOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})

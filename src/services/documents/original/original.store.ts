@@ -14,7 +14,10 @@ export const insertOriginal = (db: Writer, row: SignedOriginalTable) =>
 export const updateOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
   db.updateTable('signedOriginal').set(row).where('id', '=', id).execute()
 
-/** Gives a further edition the scan and the signer's changes of an earlier one. Both editions refer to one file. */
+/**
+ * Copies the scan reference and the note of the signer's handwritten changes from an earlier edition of a document to a
+ * new edition. The scan file itself is shared, not duplicated.
+ */
 export async function copyOriginal(db: Writer, fromId: string, id: string): Promise<void> {
   const {fileId = null, signerChanges = null} = (await findSignedOriginal(db, fromId)) ?? {}
   if (fileId || signerChanges)
@@ -28,8 +31,8 @@ export const replaceScan = (db: Writer, oldFileId: string, fileId: string | null
 export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedOriginal').where('id', '=', id).execute()
 
 /**
- * The document type that the duplicate-number check uses for a number stored under a record's id instead of an archived
- * edition's.
+ * A placeholder document type for the check for duplicate registry numbers. It is used for numbers that are stored with
+ * a record rather than with an archived document.
  */
 export const unarchivedKind = 'unarchived'
 

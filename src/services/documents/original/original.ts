@@ -37,8 +37,9 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
   hasClass(node, 'memo-blank') || childElements(node).some(hasBlankNumber)
 
 /**
- * Writes the registry's number and date into the first head that was archived with a blank. The archived sheet itself
- * stays as it is, so the QR code on the signed paper remains valid. Without a date, the archived date is shown.
+ * Fills in the registry number and date for display, in the first letterhead where the number was left blank. The
+ * archived HTML is not modified, so the QR code on the signed paper stays valid. If no date was entered, the archived
+ * date is shown.
  */
 function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
@@ -74,7 +75,10 @@ export function withOriginalFacts(sheet: DocumentElement, original: SignedOrigin
   return original?.signerChanges ? insertPageMark(main, remark) : main
 }
 
-/** Returns the date in an edition's head. A memorandum is dated when it is proposed, and archived when it is decided. */
+/**
+ * Returns the date printed in an archived document's letterhead. It can be earlier than the issue date: a memorandum
+ * bears the date of its submission but is archived only when it is decided.
+ */
 export function readPrintedDate({model, issuedOn}: IssuedDocumentTable): Day {
   const printed = readThaiDate(String(readArchivedModel(model).date ?? ''))
   return printed.ok ? printed.day : issuedOn

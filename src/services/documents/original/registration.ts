@@ -9,7 +9,9 @@ import {saveSignedOriginal} from './original.actions.ts'
 import {findSignedOriginal} from './original.store.ts'
 import {hasBlankNumber} from './original.ts'
 
-/** Whether a document that is not archived yet can take the registry's number together with its signature. */
+/**
+ * Whether the user can enter a registry number while recording the signature of a document that is not yet archived.
+ */
 export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
   if (template.hasReplaceableNumber) return true
   const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
@@ -55,8 +57,9 @@ export async function findRegistryNumber(db: Reader, kind: string, subjectId: st
 }
 
 /**
- * Returns the id of a document's last edition, if that is a memorandum whose number the archive stores.
- * @param beforeId counts only the editions that were archived before the record with this id was made
+ * Returns the ID of a document's latest archived edition, provided that it is a memorandum whose registry number is
+ * stored in the archive rather than in its record. Otherwise returns null.
+ * @param beforeId if given, only editions with a lower ID, and so archived earlier, are considered
  */
 export async function archivedMemorandumId(
   db: Reader,

@@ -36,7 +36,11 @@ export async function loadSignedCopy(deps: Deps, db: Reader, caller: Caller, add
   return {...document, ...orNotFound(document.copies.find(({edition}) => edition === address.edition))}
 }
 
-/** Records a signed copy. The next copy of a recurring document starts from the unit's wording. @throws Refusal not-found, forbidden, invalid */
+/**
+ * Records that a printout of a document was signed. For a recurring report, any custom wording is then reset, so that
+ * the next report starts from the unit's default wording.
+ * @throws Refusal not-found, forbidden, invalid
+ */
 export async function addSignedCopy(
   tx: Tx,
   deps: Deps,

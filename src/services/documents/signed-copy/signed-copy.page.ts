@@ -18,18 +18,20 @@ export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: 
 type ShownSheet = DocumentSheet & {
   notes?: DocumentNote[]
   isDraft?: boolean
-  /** The year or the days that this print covers. The form for a signed copy proposes it. */
+  /**
+   * The year or date range that this printout covers, as text. It is prefilled in the form for recording a signed copy.
+   */
   period?: string | undefined
-  /** The id under which this print is reworded, if each period has a wording of its own. */
+  /** The ID under which this printout's custom wording is stored, if each reporting period has its own wording. */
   wordingId?: string
-  /** The days whose facts the wording editor shows. */
+  /** The reporting period whose data the wording editor shows in its preview. */
   wordingPeriod?: DocumentPeriod | undefined
 }
 
 /**
- * Shows the document with a list of its signed copies. Its authors get links to the scans, to the wording editor and to the
- * form for a further copy. Other readers get neither the scan nor the text of the signer's changes, because an author's
- * print may show more than theirs.
+ * Shows a document with the list of its signed printouts. Authors also get links to the scans, the wording editor and
+ * the form for recording another signed copy. Other users see neither the scans nor the signer's handwritten changes,
+ * because the signed printout may contain data that is hidden from them.
  */
 export async function showWithSignedCopies(
   ctx: Ctx,

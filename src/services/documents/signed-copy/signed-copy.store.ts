@@ -6,7 +6,10 @@ import {newId} from '#lib'
 import type {Day} from '#thai'
 import {insertIssuedDocument, listDocumentEditions} from '../issued.store.ts'
 
-/** The copies have a kind of their own in the archive, so that they do not count as editions of the document. */
+/**
+ * Returns the document type under which signed copies are archived. It differs from the document's own type, so that
+ * the copies are not counted as editions of the document.
+ */
 const archiveKind = (name: string): string => `signed-${name}`
 
 const emptySheet = '<main></main>'

@@ -45,7 +45,7 @@ const isClosing = (node: DocumentElement, next: DocumentElement | undefined): bo
 function convertElement(node: DocumentElement, place: BlockLayout): WordBlock[] {
   const inner = (more: Partial<BlockLayout> = {}) => toWordBlocks(childElements(node), {...place, ...more})
   switch (node.tag) {
-    // The h1 is only for screen readers; a document has a head of its own.
+    // Skip the h1, which exists only for screen readers. The visible title is part of the document's letterhead.
     case 'h1':
       return []
     case 'header':
@@ -89,7 +89,10 @@ function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   return inner()
 }
 
-/** The emblem, or a gap of its height for printed stationery. */
+/**
+ * Builds the emblem image. If there is none, leaves a blank space of the same height, for paper with a pre-printed
+ * emblem.
+ */
 function emblemBlock(node: DocumentElement): WordBlock {
   const [emblem] = childElements(node)
   if (!emblem) return paragraphBlock({spacing: {line: letterEmblemHeight, lineRule: LineRuleType.EXACT}})
@@ -212,8 +215,8 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
 const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
 
 /**
- * Returns the tab stops of a memorandum's head line. The first ends the blank for the number or, after a printed
- * number, positions the date.
+ * Returns the tab stops for the line of a memorandum's header that holds its number and date. If the number is left
+ * blank for handwriting, the first stop marks the end of the blank. Otherwise it marks where the date begins.
  */
 const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
 

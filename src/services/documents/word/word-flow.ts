@@ -54,8 +54,8 @@ export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
 /**
- * Converts a block marked `clings` to extra rows of the preceding borderless table. Returns no rows if the block does
- * not fit that table.
+ * Converts a block that must stay with the preceding content (`clings`), such as a signature, into extra rows of the
+ * borderless table before it. Returns no rows if the block does not fit that table.
  */
 function asFurtherRows(block: WordBlock, {lined, widths}: Grid): Row[] {
   if (!block.clings || lined) return []
@@ -96,8 +96,9 @@ export function layOutWordBlocks(blocks: readonly WordBlock[], keepWithNext = 0)
     const keep = left > 0 && {keepNext: true}
     if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
     else {
-      // The table's last row is kept with the spacer paragraph, which alone would create a blank page. That row is
-      // often a total, so the row before it is kept with it too.
+      // Word needs an empty paragraph after a table. Keep the table's last row on the same page as that paragraph, so
+      // that the paragraph cannot produce a blank page. The last row is often a total, which should not stand alone, so
+      // keep the row before it there too.
       const rows = block.clings ? block.grid.rows.length : Math.max(block.grid.lined ? 2 : 1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), buildTable(block.grid, rows))
     }

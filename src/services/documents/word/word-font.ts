@@ -4,7 +4,10 @@ import {escapeSheetText} from '../sheet-html.ts'
 
 export const governmentTypeface = 'TH SarabunPSK'
 
-/** The typeface of the file that is being written, so that no block has to hand it down to its runs. */
+/**
+ * The typeface of the Word file currently being generated. It is held in async-local storage, so that it need not be
+ * passed through every conversion function.
+ */
 export const typefaceInUse = new AsyncLocalStorage<string>()
 
 export function currentWordFont() {

@@ -8,7 +8,7 @@ import {type RunStyle, toWordLines} from './word-runs.ts'
 
 type BlockConverter = (nodes: readonly DocumentElement[], place: {width: number; manner: RunStyle}) => WordBlock[]
 
-/** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
+/** Estimates the width of a bold Thai letter, in twentieths of a point. `size` is the font size in half-points. */
 export const estimateLetterWidth = (size: number): number => size * 10 * 0.55
 
 /** The height above which a row may split across pages. It is nearly the height of a landscape page. */

@@ -133,7 +133,10 @@ const isSecrecyMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
 
-/** `first`: the section begins a document, so its first page is page 1 and shows no number. */
+/**
+ * A section of the Word file. `first` is true if the section starts a new document: page numbering then restarts at 1,
+ * and the first page shows no number.
+ */
 type Section = {wide: boolean; first: boolean; parts: DocumentElement[]}
 
 /** Splits the document into sections: landscape parts get pages of their own. */
@@ -159,8 +162,8 @@ function buildSection(
 ): ISectionOptions {
   const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? buildSecrecyParagraphs(secrecy) : [])
-  // Landscape margins are too narrow for the imprint. A landscape annex omits it, and a document that starts in
-  // landscape gets a larger bottom margin.
+  // Landscape margins are too narrow for the verification QR code and its text. A landscape annex omits them, and a
+  // document that starts in landscape gets a larger bottom margin.
   const imprint = first || !wide ? margins.imprint : null
   const footer = () => {
     const children = [...(imprint ? buildImprintParagraphs(imprint, wide) : []), ...marked()]

@@ -8,13 +8,16 @@ import {wordingVersions} from './wording.store.ts'
 import {fillWording, normaliseWording, validateWording, type Wording} from './wording.ts'
 
 /**
- * The cut-off after which wording versions are ignored. It is given as the ids of other records, because ids increase
- * over time.
+ * The point in time after which edits to a document's wording are ignored, so that a submitted or archived document
+ * keeps its text. IDs are ordered by creation time, so the ID of the approval request or archived edition serves as the
+ * timestamp.
  */
 export type WordingCutoff = {
-  /** The approval request that froze the document. No later version counts. */
+  /**
+   * The ID of the approval request with which the document was submitted. Wording saved after that request is ignored.
+   */
   requestId?: string | null | undefined
-  /** The document's first archived edition. No later default counts. */
+  /** The ID of the document's first archived edition. Later changes to the unit's default wording are ignored. */
   firstEditionId?: string | undefined
 }
 
@@ -24,7 +27,8 @@ export function chooseWording(versions: WordingTable[], wording: Wording, {reque
   const until = wording.followsDefault ? undefined : firstEditionId
   const office = counted.find(({id, subjectId}) => subjectId === null && (!until || id < until))
   const saved = own?.wording ?? office?.wording ?? null
-  // A later release may require a fact that the saved text lacks.
+  // Saved wording can become invalid when a new Mukda release requires a placeholder that the text lacks. The standard
+  // wording is then used.
   const isOutdated = saved !== null && validateWording(saved, wording).length > 0
   const text = saved === null || isOutdated ? normaliseWording(wording.shipped) : saved
   return {text, saved, isOutdated, urgency: own?.urgency ?? null}

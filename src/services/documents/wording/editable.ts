@@ -23,7 +23,10 @@ export type EditableDocument = {
   requireAuthor: RequireAuthor
   draft(deps: Deps, db: Reader, subjectId: string): Promise<Draft | null>
   template?: DocumentTemplate
-  /** The document is always drawn from today's records. Its authors record each signed copy by number, date and scan. */
+  /**
+   * Set if the document's text is never archived but is always generated from current data. For each signed printout,
+   * the authors record only its number, date and scan.
+   */
   isNeverArchived?: boolean
   /**
    * The `kind` of a recurring document's wording. Recording a signed copy resets the document's custom wording to the

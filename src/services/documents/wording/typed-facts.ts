@@ -1,4 +1,5 @@
-// Finds the facts of a case that somebody has typed into a wording in place of their placeholders.
+// Detects case details, such as names and amounts, that a user has typed literally into a document's wording instead of
+// using their placeholders.
 import {arabicDigits} from '#thai'
 import {linesOfBlock} from '../body.ts'
 import {listWithheldPassages, markWithheld, type PassageValues, redactPassages} from '../withheld.ts'
@@ -31,8 +32,9 @@ export function findLiteralValues(values: string[], text: string, {shipped}: Wor
 }
 
 /**
- * Returns the withheld values that a text spells out, which every reader of the document would then see. Only values
- * that the writer may read are compared, because a refusal would confirm a guess.
+ * Finds restricted values, such as a salary, that the user typed literally into a document's wording, where every
+ * reader would see them. Only values that this user may read are checked. Otherwise the user could guess a value and
+ * learn from the error that the guess was right.
  */
 export function findLiteralWithheldValues(text: string, wording: Wording, may: MayRead, fill: PassageValues): string[] {
   const passages = listPrivateTexts(wording).flatMap(listWithheldPassages)
@@ -47,7 +49,10 @@ export function findLiteralWithheldValues(text: string, wording: Wording, may: M
 export const withholdTypedAmounts = (text: string, wording: Wording): string =>
   createAmountWithholder(listPrivateTexts(wording))(text)
 
-/** Returns a function that withholds, in Arabic or Thai digits, every amount that is withheld in the sources. */
+/**
+ * Creates a function that marks amounts in a text as restricted if they are marked as restricted in any of the
+ * `sources`. It recognises both Arabic and Thai numerals.
+ */
 export function createAmountWithholder(sources: readonly string[]): (text: string) => string {
   const passages = sources.flatMap(listWithheldPassages)
   const names = new Map(passages.map(({name, text: value}) => [normaliseForSearch(value), name]))

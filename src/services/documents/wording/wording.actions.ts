@@ -27,7 +27,10 @@ export function validateEditedWording(document: EditedDocument, text: string, as
   ].map((message): Problem => ({field: 'wording', message}))
 }
 
-/** `version` is the number of versions that the writer saw. */
+/**
+ * The input for saving a document's wording. `version` is the number of saved versions when the editor was opened, and
+ * detects concurrent edits.
+ */
 type WordingInput = {
   wording: string
   urgency: Urgency | null
@@ -52,7 +55,8 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
   const {urgency} = input
   const common = {kind, unitId, recordedAt: tx.now, recordedByName: tx.actor.name}
   await insertWording(tx.db, {...common, id: newId(), subjectId, wording: text, urgency})
-  // More people read a record's history than its drafts, so the event identifies the text by its hash.
+  // The audit event stores only a hash of the text, because some users may read the record's history but not its draft
+  // documents.
   const after = {contentHash: hash('sha256', text), ...(urgency && {urgencyMark: thai(`wording.urgency.${urgency}`)})}
   tx.record({type: 'documents.wording.changed', ...document.record, after})
   if (input.asDefault) {

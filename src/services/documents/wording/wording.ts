@@ -1,4 +1,5 @@
-// Wording is plain text with placeholders such as {ชื่อ}. It is never compiled, and a fact is never searched for placeholders.
+// A document's editable wording is plain text with placeholders such as {ชื่อ} (name). The text is never run as a
+// template, and inserted values are not scanned for further placeholders.
 import type {Message} from '#lib'
 import type {DocumentBlock, DocumentBody} from '../body.ts'
 
@@ -19,9 +20,12 @@ export type Wording = {
    * if it begins with '# '.
    */
   shipped: string
-  /** The facts that Mukda applies or relies on, by placeholder. A wording must use all of them, also the empty ones. */
+  /**
+   * The values of the mandatory placeholders, by placeholder name. Custom wording must contain all of these
+   * placeholders, even those whose value is empty for this document.
+   */
   required: Readonly<Record<string, PlaceholderValue>>
-  /** The facts that a wording may leave out. */
+  /** The values of the placeholders that custom wording may omit, by placeholder name. */
   optional?: Readonly<Record<string, PlaceholderValue>>
   /**
    * Amounts, each wrapped with `markWithheld`, that a wording must not reveal even though no placeholder prints them.
@@ -36,7 +40,10 @@ export type Wording = {
 
 export const maxWordingLength = 20_000
 
-/** A table can have thousands of rows, so the number of times that a wording repeats facts is limited. */
+/**
+ * The maximum number of placeholders in one wording. One placeholder can expand to a table with thousands of rows, so
+ * unlimited repetition could produce a huge document.
+ */
 const maxPlaceholders = 200
 
 const placeholder = /\{([^{}\n]*)\}/g
@@ -72,14 +79,20 @@ export function validateWording(text: string, wording: Wording): Message[] {
   ]
 }
 
-/** Fills in the phrases of one line. An empty phrase between two spaces leaves one space. */
+/**
+ * Replaces the placeholders in one line with their text values. If a value is empty, the spaces on either side of it
+ * are reduced to one.
+ */
 const fillLine = (line: string, facts: Map<string, PlaceholderValue>): string =>
   line
     .replace(/ \{([^{}]*)\}(?= |$)/g, (whole, name: string) => (facts.get(name) === '' ? '' : whole))
     .replace(placeholder, (_, name: string) => String(facts.get(name)))
     .trim()
 
-/** Makes a document's body from a valid text. A line that has only empty facts is left out. */
+/**
+ * Builds a document's body by filling in the placeholders of a validated wording. A line that consists only of
+ * placeholders with empty values is omitted.
+ */
 export function fillWording(text: string, wording: Wording): DocumentBody {
   const facts = getPlaceholderValues(wording)
   const parts = nonEmptyLines(text).flatMap((line): (string | DocumentBlock)[] => {
@@ -96,8 +109,9 @@ export function fillWording(text: string, wording: Wording): DocumentBody {
 }
 
 /**
- * Returns a document's body in the shipped wording, together with what the office needs to reword it.
- * @throws Error if the shipped text does not agree with its facts
+ * Builds a document's body from Mukda's standard wording. The wording definition is returned with it, so that the
+ * office can edit the text.
+ * @throws Error if the placeholders in the standard text do not match the supplied values
  */
 export function shippedBody(wording: Wording): {document: DocumentBody; wording: Wording} {
   const [problem] = validateWording(wording.shipped, wording)

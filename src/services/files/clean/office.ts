@@ -9,7 +9,10 @@ const maxInflatedBytes = 64 * 1024 * 1024
 const maxXmlBytes = 8 * 1024 * 1024
 const maxParts = 2000
 
-/** Metadata parts, of which only the root element stays. */
+/**
+ * Matches the XML files in an office document's zip archive that hold only metadata. They are emptied except for their
+ * root element.
+ */
 const metadataParts = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
 
 /** Parts that hold names within their text, or reveal where the file has been. */

@@ -15,8 +15,8 @@ declare module '#core' {
 export type ImportScope = {area: string; unitId: string | null}
 
 /**
- * A saved import answer. `written` is a cell value in the column `heading`, or a column heading if `heading` is null.
- * `choices` is JSON.
+ * A user's saved answer about what a text in an imported spreadsheet means. `written` is that text: a cell value from
+ * the column `heading`, or a column heading if `heading` is null. `choices` holds the possible answers as JSON.
  */
 export type ImportAnswerTable = ImportScope & {
   id: string
@@ -64,7 +64,10 @@ export async function loadSavedImportAnswers(db: Reader, {area, unitId}: ImportS
 
 export const hashQuestionKey = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-/** Whether an answer is saved for later files. Skipping a column with a known heading applies to one file only. */
+/**
+ * Returns whether the answer to an import question should be saved and applied to later uploads. A decision to skip a
+ * column that Mukda recognises is never saved, and applies to the current file only.
+ */
 export const isReusableAnswer = ({lasting, answer, column, choices}: ImportQuestion): boolean =>
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 

@@ -124,7 +124,8 @@ export async function receiveTable(
 
 function needsUserReview({reading, rows}: ParsedTable, atOnce: boolean): boolean {
   const open = openQuestions(reading)
-  // Do not ask for one value to replace a missing column if other required columns are missing too.
+  // If a required column is missing, the user can be asked for one value that applies to all rows (a `whole:`
+  // question). Do not ask if the answers would still leave other required columns missing.
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
@@ -170,7 +171,7 @@ export async function applyImportAnswers(
     const row = await uploadedTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
     if (forOffice) await saveImportAnswers(tx, row, answered)
-    // An existing preview is always replaced, so that it never shows the result of an earlier reading.
+    // An existing preview is always replaced, so that it never shows the file as it was parsed with earlier answers.
     const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)
     const own = {
       ...sent.answers,

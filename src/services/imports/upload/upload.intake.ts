@@ -40,7 +40,7 @@ export type ImportHandler<F extends string = string> = {
       take(tx: Tx, taken: UploadReference, table: ParsedTable<F>): Promise<ImportRedirect>
     }
   | {
-      /** Schedules a background job that parses the file and calls `saveImportReading`. */
+      /** Schedules a background job that parses the file and calls `saveImportParseResult`. */
       later(tx: Tx, taken: UploadReference): Promise<ImportRedirect>
     }
 )

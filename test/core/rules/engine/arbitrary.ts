@@ -90,7 +90,7 @@ const leafOn = (name: string, fact: Fact): fc.Arbitrary<unknown> => {
   return fact.type === 'date' || (fact.type === 'text' && fact.none) ? fc.oneof(compared, known) : compared
 }
 
-/** Generates any condition for a subject that has the facts of `testMatterSubject`. */
+/** Generates a random rule condition over the facts that `testRuleSubject` declares. */
 function someCondition(subject: Subject): fc.Arbitrary<unknown> {
   const leaf = fc.oneof(...Object.entries(subject.facts).map(([name, fact]) => leafOn(name, fact)))
   const {group} = fc.letrec((tie) => ({

@@ -75,13 +75,13 @@ test('a version’s fingerprint ignores its end date and note, and changes with 
 })
 
 test(
-  'a rule file whose path does not match its ID',
+  'rule validation reports an error for a rule file whose path does not match its ID',
   refused,
   () => listCatalogueErrors(buildTestRuleFiles(validRule(), validRuleCases(), 'interior/answers')),
   'interior/answers.json: id: The file’s location does not match its id, interior/answered. Move it to interior/answered.json, or correct the id.',
 )
 test(
-  'a rule ID with an unknown authority',
+  'rule validation reports an error for a rule ID with an unknown authority',
   refused,
   () =>
     listCatalogueErrors(
@@ -90,7 +90,7 @@ test(
   'palace/answered.json: id: Unknown authority: palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
-  'a rule ID with capital letters',
+  'rule validation reports an error for a rule ID with capital letters',
   refused,
   () =>
     listCatalogueErrors(
@@ -99,67 +99,67 @@ test(
   'interior/Answered.json: id: The name interior/Answered must contain only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
 )
 test(
-  'a rule about an undeclared subject',
+  'rule validation reports an error for a rule about an undeclared subject',
   refused,
   () => withRule({subject: 'mater'}),
   `${file}: subject: Unknown subject: mater. Did you mean matter?`,
 )
 test(
-  'a rule without a citation',
+  'rule validation reports an error for a rule without a citation',
   refused,
   () => withRule({citation: undefined}),
   `${file}: citation: A value is required.`,
 )
 test(
-  'a citation without the ID of its legal fact',
+  'rule validation reports an error for a citation without the ID of its legal fact',
   refused,
   () => withRule({citation: {...(validRule().citation as Json), fact: undefined}}),
   `${file}: citation.fact: A value is required.`,
 )
 test(
-  'a citation with an unknown certainty level',
+  'rule validation reports an error for a citation with an unknown certainty level',
   refused,
   () => withRule({citation: {...(validRule().citation as Json), certainty: 'sure'}}),
   `${file}: citation.certainty: The value must be one of the following: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
-  'a version whose start date does not exist',
+  'rule validation reports an error for a version whose start date does not exist',
   refused,
   () => withVersion({from: '2020-02-30'}),
   `${file}: versions[0].from: This date does not exist. Use the format YYYY-MM-DD with a Gregorian year, for example 2026-10-01.`,
 )
 test(
-  'a rule file with an unknown property',
+  'rule validation reports an error for a rule file with an unknown property',
   refused,
   () => withVersion({effective: '2020-01-01'}),
   `${file}: versions[0].effective: This name is not valid in a rule file. Check the spelling or remove it.`,
 )
 test(
-  'a version without a `requires` condition',
+  'rule validation reports an error for a version without a `requires` condition',
   refused,
   () => withVersion({requires: undefined}).filter((line) => !line.includes('sentences')),
   `${file}: versions[0].requires: A value is required.`,
 )
 test(
-  'a rule without test cases',
+  'rule validation reports an error for a rule without test cases',
   refused,
   () => listCatalogueErrors(buildTestRuleFiles(validRule(), null)),
   'interior/answered.cases.json: This rule has no test cases. Add at least four.',
 )
 test(
-  'a rule with fewer than four test cases',
+  'rule validation reports an error for a rule with fewer than four test cases',
   refused,
   () => listCatalogueErrors(buildTestRuleFiles(validRule(), validRuleCases().slice(1))),
   'interior/answered.cases.json: There are fewer than four test cases. Add cases on both sides of every date and number threshold.',
 )
 test(
-  'two test cases with the same name',
+  'rule validation reports an error for two test cases with the same name',
   refused,
   () => listCatalogueErrors(buildTestRuleFiles(validRule(), [...validRuleCases(), validRuleCases()[0]])),
   'interior/answered.cases.json: [4].name: More than one test case is named one. Give each one a unique name.',
 )
 test(
-  'a test case that expects an unknown outcome',
+  'rule validation reports an error for a test case that expects an unknown outcome',
   refused,
   () =>
     listCatalogueErrors(
@@ -168,13 +168,13 @@ test(
   'interior/answered.cases.json: [4].expect: The value must be one of the following: met, due, breached, undecided, not-applicable.',
 )
 test(
-  'a test case file without a rule file',
+  'rule validation reports an error for a test case file without a rule file',
   refused,
   () => listCatalogueErrors([{path: 'interior/gone.cases.json', text: '[]'}]),
   'interior/gone.cases.json: These test cases have no matching rule. Add the rule file or remove this file.',
 )
 test(
-  'rule versions whose periods overlap',
+  'rule validation reports an error for rule versions whose periods overlap',
   refused,
   () => withRule({versions: [validRuleVersion(), {...validRuleVersion(), from: '2026-10-01'}]}),
   `${file}: versions[1].from: This version starts on 2026-10-01, but versions[0] is in force until null. Set versions[0].to to 2026-09-30 or earlier.`,
@@ -184,25 +184,25 @@ test('rule versions with a gap between their periods are accepted', (t) => {
   t.deepEqual(withRule({versions: [closed, {...validRuleVersion(), from: '2026-10-01'}]}), [])
 })
 test(
-  'a version that ends before it begins',
+  'rule validation reports an error for a version that ends before it begins',
   refused,
   () => withVersion({to: '2019-12-31'}),
   `${file}: versions[0].to: The end date 2019-12-31 is before the start date 2020-01-01. Correct one of the dates.`,
 )
 test(
-  'a parameter that no condition uses',
+  'rule validation reports an error for a parameter that no condition uses',
   refused,
   () => withVersion({parameters: {days: 15, months: 2}}),
   `${file}: versions[0].parameters.months: The parameter months is unused. Use it in a condition or remove it.`,
 )
 test(
-  'a setting that is not one of the rule’s parameters',
+  'rule validation reports an error for a setting that is not one of the rule’s parameters',
   refused,
   () => withVersion({settings: ['days', 'weeks']}),
   `${file}: versions[0].settings[1]: weeks is not one of the numbers defined in "parameters". Correct the name.`,
 )
 test(
-  'a parameter from an unconfirmed (recalled) source that the office cannot override',
+  'rule validation reports an error for a parameter from an unconfirmed (recalled) source that the office cannot override',
   refused,
   () =>
     withRule({
@@ -212,37 +212,37 @@ test(
   `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change the value. Add its name to settings.`,
 )
 test(
-  'an `onDay` fact that is not a date',
+  'rule validation reports an error for an `onDay` fact that is not a date',
   refused,
   () => withVersion({onDay: 'urgent'}),
   `${file}: versions[0].onDay: Expected type date, but found flag.`,
 )
 test(
-  'an unreachable deadline step after an unconditional step',
+  'rule validation reports an error for an unreachable deadline step after an unconditional step',
   refused,
   () => withVersion({dueOn: [{fact: 'endsOn'}, {than: 'receivedOn', days: 'days'}]}),
   `${file}: versions[0].dueOn[0]: This step has no "when", so the steps after it are never reached. Add a "when", or move the step to the end.`,
 )
 test(
-  'a deadline that is not a date',
+  'rule validation reports an error for a deadline that is not a date',
   refused,
   () => withVersion({dueOn: {fact: 'meetings'}}),
   `${file}: versions[0].dueOn: Expected type date, but found int.`,
 )
 test(
-  'a rule with a deadline but no sentence for the due outcome',
+  'rule validation reports an error for a rule with a deadline but no sentence for the due outcome',
   refused,
   () => withRule({sentences: {...(validRule().sentences as Json), due: undefined}}),
   `${file}: sentences.due: This rule has a deadline (dueOn), so it needs a sentence for the "due" outcome.`,
 )
 test(
-  'a result sentence with an unknown placeholder',
+  'rule validation reports an error for a result sentence with an unknown placeholder',
   refused,
   () => withRule({sentences: {...(validRule().sentences as Json), met: {th: '{{answeredBy}}', en: 'Answered.'}}}),
   `${file}: sentences.met.th: The sentence uses answeredBy, which is not available for this type of result. Use a fact from the conditions, a parameter, or dueOn.`,
 )
 test(
-  'an alternative sentence with an unknown placeholder, or selected by a comparison that the rule does not make',
+  'rule validation reports an error for an alternative sentence with an unknown placeholder, or selected by a comparison that the rule does not make',
   refused,
   () =>
     withBreached({
@@ -259,13 +259,13 @@ test(
   `${file}: sentences.breached.instead[1].when[0]: Some versions have no condition that compares answeredOn using known, so this comparison cannot be used to select a sentence. Correct the names, or remove this entry.`,
 )
 test(
-  'an alternative sentence with an empty `when` list',
+  'rule validation reports an error for an alternative sentence with an empty `when` list',
   refused,
   () => withBreached({instead: [{when: [], th: '-', en: '-'}]}),
   `${file}: sentences.breached.instead[0].when: This list is empty. Please add at least one item.`,
 )
 test(
-  'a days-late placeholder in the met sentence, for the check date, or for a fact without a deadline',
+  'rule validation reports an error for a days-late placeholder in the met sentence, for the check date, or for a fact without a deadline',
   refused,
   () => {
     const today = {fact: 'asOf', operator: 'onOrBefore', value: {fact: 'endsOn'}}
@@ -286,7 +286,7 @@ test(
   `${file}: sentences.breached.en: The sentence uses late.receivedOn`,
 )
 test(
-  'a result sentence that shows a confidential fact',
+  'rule validation reports an error for a result sentence that shows a confidential fact',
   refused,
   () =>
     withRule({
@@ -296,7 +296,7 @@ test(
   `${file}: sentences.not-applicable.th: The sentence reveals the confidential fact secret. Remove this fact from the sentence.`,
 )
 test(
-  'a fact with a reserved name',
+  'rule validation reports an error for a fact with a reserved name',
   refused,
   () =>
     listCatalogueErrors([], [{...testMatterSubject, facts: {asOf: {type: 'date', label: testMatterSubject.label}}}]),

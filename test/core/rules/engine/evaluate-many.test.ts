@@ -14,7 +14,7 @@ import {
 const catalogue = buildTestCatalogue({})
 const asOf = '2027-02-01'
 
-test('every subject gets a result with reasons, even when the rule is met', async (t) => {
+test('batch evaluation returns a result with reasons for every record, including records that comply with the rule', async (t) => {
   const subjects = [
     {id: 'met', facts: {receivedOn: '2027-01-01', answeredOn: '2027-01-10'}},
     {id: 'late', facts: {receivedOn: '2027-01-01', answeredOn: null}},

@@ -12,7 +12,7 @@ const judged = (facts: Json, asOf: string, catalogue: Catalogue = sound) =>
 const outcomeOf = async (facts: Json, asOf: string, catalogue: Catalogue = sound) =>
   (await judged(facts, asOf, catalogue)).outcome
 
-test('a duty fulfilled in time is met', async (t) => {
+test('a rule’s outcome is `met` when the required action was done by the deadline', async (t) => {
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-16'}, '2027-02-01'), 'met')
 })
 
@@ -22,7 +22,7 @@ test('a duty is due up to and including its deadline, and a holiday does not ext
   t.like(await judged(facts, '2027-04-16'), {outcome: 'breached', dueOn: '2027-04-15'})
 })
 
-test('a duty fulfilled too late is breached', async (t) => {
+test('a rule’s outcome is `breached` when the required action was done after the deadline', async (t) => {
   t.is(await outcomeOf({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-01'), 'breached')
 })
 
@@ -102,7 +102,7 @@ const urgent = {fact: 'urgent', operator: 'equal', value: true}
 const praise = {fact: 'kind', operator: 'equal', value: 'praise'}
 const noMeeting = {fact: 'meetings', operator: 'equal', value: 0}
 
-test('despite unrecorded facts, one false condition decides `all` and one true condition decides `any`; otherwise they are undecided', async (t) => {
+test('when some facts are missing, an `all` group fails if any condition is false, an `any` group passes if any is true, and otherwise the outcome is undecided', async (t) => {
   const all = requiring({all: [urgent, noMeeting]})
   const any = requiring({any: [urgent, noMeeting]})
   const day = '2027-01-15'
@@ -120,7 +120,7 @@ test('despite unrecorded facts, one false condition decides `all` and one true c
   t.is(await outcomeOf({...yes, meetings: 1}, day, all), 'breached')
 })
 
-test('a rule without a deadline is never due', async (t) => {
+test('an unmet rule without a deadline is reported as `breached` immediately, never as `due`', async (t) => {
   t.like(await judged(no, '2027-01-15', requiring({all: [urgent]})), {outcome: 'breached', dueOn: null})
 })
 

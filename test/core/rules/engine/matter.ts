@@ -104,7 +104,10 @@ export const buildVersionedCatalogue = (versions: Json[], ruleChanges: Json = {}
 export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catalogue =>
   buildVersionedCatalogue([changes], ruleChanges)
 
-/** Result sentences without placeholders, which are valid for any conditions. */
+/**
+ * Placeholder-free messages for each outcome of a test rule. They refer to no facts, so they pass validation whatever
+ * the rule's conditions are.
+ */
 export const plainSentences = {
   sentences: {met: words('-'), due: words('-'), breached: words('-'), 'not-applicable': words('-')},
 }

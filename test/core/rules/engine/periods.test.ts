@@ -27,7 +27,7 @@ test('a record is evaluated under the rule version in force on its `onDay` date,
   })
 })
 
-test('until the `onDay` event has happened, the version in force at the deadline applies', async (t) => {
+test('if the event whose date selects the rule version has not happened yet, the version in force on the deadline is used', async (t) => {
   const onDay = {onDay: 'answeredOn'}
   const catalogue = buildVersionedCatalogue([
     {...old, ...onDay},
@@ -61,7 +61,7 @@ test('a rule is not applicable before its first version or in a gap between vers
     })
 })
 
-test('when the `onDay` date is unrecorded, the outcome is decided only if all versions agree', async (t) => {
+test('if the date that selects the rule version is unknown, the outcome is undecided unless all versions give the same outcome', async (t) => {
   const params = {onDay: 'endsOn', applies: {all: [{fact: 'urgent', operator: 'equal', value: true}]}}
   const requires = {all: [{fact: 'meetings', operator: 'greaterThanInclusive', value: {parameter: 'meetings'}}]}
   const version = {...params, requires, settings: [], dueOn: undefined}

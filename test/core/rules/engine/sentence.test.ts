@@ -99,7 +99,7 @@ test('the date of a late action is not appended to a sentence that already conta
   t.is(english, 'Not answered within 15 days, by 16 January 2027; answered: 17 January 2027.')
 })
 
-test('the first alternative sentence whose conditions all match replaces the default sentence', async (t) => {
+test('a rule’s default result message is replaced by the first alternative message whose conditions all match', async (t) => {
   const came = (holds: boolean) => ({fact: 'receivedOn', operator: 'known', holds})
   const inTime = (holds: boolean) => ({fact: 'answeredOn', operator: 'onOrBefore', holds})
   const said = (en: string, ...when: Json[]) => ({when, th: `ไทย ${en}`, en})
@@ -112,7 +112,7 @@ test('the first alternative sentence whose conditions all match replaces the def
   t.is(await saying(said('one', came(false))), 'plain')
 })
 
-test('a comparison with an unrecorded fact does not select an alternative sentence', async (t) => {
+test('an alternative result message is not used when its condition depends on a fact that is not recorded', async (t) => {
   const requires = {
     all: [
       {fact: 'answeredOn', operator: 'known', value: true},

@@ -7,7 +7,7 @@ import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 const parse = async (raw: RawWorkbook, most = {}) => parseSheets(await buildRawWorkbook(raw), {...sheetLimits, ...most})
 const rows = '<row><c><v>1</v></c></row>'
 
-test('sheets are returned in order, with merge and hidden properties only where they apply', async (t) => {
+test('sheets are returned in workbook order, and have properties for merged cells or hidden content only if they contain any', async (t) => {
   const more = {before: '<cols><col min="2" max="3" hidden="1"/></cols>', after: '<mergeCell ref="A1:B2"/>'}
   const read = {rows: [{row: 1, cells: [1]}], from1904: false}
   t.deepEqual(await parse({sheets: [{rows, ...more}, {rows, hidden: true}, {rows}]}), [
@@ -17,7 +17,7 @@ test('sheets are returned in order, with merge and hidden properties only where 
   ])
 })
 
-test('a row counts as struck through if a value or part of a text is struck through, but not for an empty cell', async (t) => {
+test('a row is flagged as struck through if any of its text or values has strikethrough, but not if only an empty cell has that style', async (t) => {
   const run = '<r><rPr><strike/></rPr><t>ก</t></r>'
   const cells = [
     '<c s="1"><v>1</v></c>',

@@ -24,7 +24,7 @@ test('UTF-8 is read with or without a BOM, and other bytes are read as Windows-8
   t.deepEqual(parse(encodeWindows874(text)).rows, parse(text).rows)
 })
 
-test('a row has the number a spreadsheet shows: empty lines count, line breaks in quotes do not', (t) => {
+test('CSV row numbers match those in a spreadsheet: an empty line advances the number, and a line break inside quotes does not', (t) => {
   const {rows} = parse('ชื่อ,นามสกุล\n\n"สม\nชาย","ก ""ข"""\r\n,\r\nจ,\n')
   t.deepEqual(rows, [
     {row: 1, cells: ['ชื่อ', 'นามสกุล']},

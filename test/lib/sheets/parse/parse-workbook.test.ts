@@ -191,7 +191,7 @@ slow(test)('an extremely long string is rejected before it exhausts the memory',
   t.is(error?.message, 'invalid: sheet.corrupt')
 })
 
-test('more rows or columns than the limit are refused, empty ones are not counted', async (t) => {
+test('a workbook over the row or column limit is rejected, and empty rows and columns do not count towards the limits', async (t) => {
   const row = (number: number, column = 'A') => `<row r="${number}"><c r="${column}${number}"><v>1</v></c></row>`
   const most = {...sheetLimits, rows: 2, columns: 3}
   const read = async (rows: string) => parseWorkbook(await buildRawWorkbook({sheets: [{rows}]}), most)

@@ -26,7 +26,7 @@ test('a rejection in the worker thread reaches the caller with the same reason',
   t.like(error, {kind: 'invalid', reason: {key: 'sheet.otherKind', values: {kind: 'pdf'}}})
 })
 
-test('a file over 64 MB is refused before it is copied anywhere', async (t) => {
+test('a spreadsheet over 64 MB is rejected before it is copied to the worker thread', async (t) => {
   const error = await t.throwsAsync(readSheets(new Uint8Array(100 * 1024 * 1024)))
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
 })

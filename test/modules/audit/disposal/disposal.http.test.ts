@@ -185,7 +185,7 @@ test('a cancelled audit’s retention period starts when its last finding or tor
   t.is((await chief.client.get(finding)).status, 200)
 })
 
-test('a legal hold protects an audit by its number, its record type, or any person who is named in it or worked on it', async (t) => {
+test('an audit cannot be destroyed while a legal hold covers its reference number, all audits, or a person who is named in it or worked on it', async (t) => {
   const office = await setUpAuditInFieldwork(t)
   const {deps, chief, auditor, staff, unit, engagementId, add, bring} = office
   const {on, offered, hold} = await setUpAuditDisposals(t, office)
@@ -266,7 +266,7 @@ test('a consulting engagement cannot be destroyed while it affects the independe
   t.deepEqual(await offered(), [engagementId])
 })
 
-test('a deleted working paper whose audit is unknown is purged with the last audit that it could have belonged to', async (t) => {
+test('the history of a deleted working paper that is not linked to an audit is purged once every audit that it could have belonged to is destroyed', async (t) => {
   const office = await setUpAuditInFieldwork(t, closed)
   const {deps, unit, agency, chief} = office
   const {on, destroyed} = await setUpAuditDisposals(t, office)

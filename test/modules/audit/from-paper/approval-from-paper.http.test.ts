@@ -33,7 +33,7 @@ test('a plan recorded from paper keeps its actual approval date in September and
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
-test('entering the risk scores later keeps the paper assessment’s date, and the scores are then locked', async (t) => {
+test('entering the scores of a risk assessment that was done on paper keeps its original date, and the scores are then locked', async (t) => {
   const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, agency, record} = office
   const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
@@ -108,7 +108,7 @@ test('withdrawing a plan’s approval returns it to draft and keeps its engageme
   t.like(await planRow(office), {approvedOn: '2026-09-25'})
 })
 
-test('a charter is recorded from paper, corrected, and withdrawn unless it has been reviewed', async (t) => {
+test('a charter approval that was signed on paper can be entered and corrected, and can be withdrawn until the charter is reviewed', async (t) => {
   const {chief, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
   const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   const row = () => deps.db.selectFrom('auditCharter').selectAll().executeTakeFirstOrThrow()
@@ -122,7 +122,7 @@ test('a charter is recorded from paper, corrected, and withdrawn unless it has b
   t.regex(await refused((await mark(charter, 'อนุมัติ')).withdraw, {reason}, []), /ฉบับแก้ไขแทน/)
 })
 
-test('a long-term plan is recorded from paper, corrected, and withdrawn unless an annual plan cites it', async (t) => {
+test('a long-term plan approval that was signed on paper can be entered and corrected, and can be withdrawn until an annual plan cites the plan', async (t) => {
   const {chief, agency, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
   const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',

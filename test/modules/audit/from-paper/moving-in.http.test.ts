@@ -52,7 +52,7 @@ test('a findings import with an invalid row is rejected entirely, and importing 
   t.is((await deps.db.selectFrom('finding').select('id').execute()).length, 1)
 })
 
-test('an office without an audit unit is told who adds one', async (t) => {
+test('if the office has no audit unit, the page explains who can create the unit', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)
   await addUnits()
   await deps.db.updateTable('unit').set({kind: 'group'}).where('kind', '=', 'audit-unit').execute()

@@ -150,7 +150,7 @@ function pen(t: ExecutionContext, office: EngagementReadyForReport) {
   }
 }
 
-test('a report’s paper signature can be withdrawn until the report is amended or distributed', async (t) => {
+test('the record that an audit report was signed on paper can be withdrawn until the report is amended or distributed', async (t) => {
   const office = await engagementReadyForReport(t)
   const {deps, report, engagement, rowOf, finding, address} = office
   const {post, sign, takeBack} = pen(t, office)
@@ -178,7 +178,7 @@ test('a report’s paper signature can be withdrawn until the report is amended 
   t.regex(await takeBack(409, second), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
 })
 
-test('an annual report’s paper signature can be withdrawn, and withdrawing an amendment’s signature keeps the original date', async (t) => {
+test('the record that an annual report was signed on paper can be withdrawn, and doing so for an amendment keeps the original report’s date', async (t) => {
   const office = await engagementReadyForReport(t)
   const {post, sign, takeBack} = pen(t, office)
   const stored = () => office.deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()

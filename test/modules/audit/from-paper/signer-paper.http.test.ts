@@ -1,4 +1,4 @@
-// What the signer of an audit document gets on paper: the draft mark, the warnings and the right name.
+// Tests that a printed audit document shows the draft mark, the warnings and the correct signer's name.
 import test from 'ava'
 import {engagementReportApproval} from '#modules/audit/fieldwork/report/report.paper.ts'
 import {findingEditionApproval} from '#modules/audit/follow-up/finding/edition/edition.paper.ts'
@@ -59,7 +59,7 @@ for (const kind of ['declared', 'kin'])
     t.is((await assign()).status, 303)
   })
 
-test('a finding is marked as a draft until it is issued, and a returned report stays marked', async (t) => {
+test('a printed finding is marked as a draft until it is issued, and a report that was returned for revision keeps its draft mark', async (t) => {
   const office = await setUpFindingResponses(t)
   const {chief, governor, report} = office
   const finding = await office.add({title: 'ไม่มีทะเบียนคุม'})
@@ -85,7 +85,7 @@ test('plan, programme and matrix are marked as drafts until they are approved', 
   t.deepEqual(await areMarked(), [false, false, false])
 })
 
-test('a working paper is marked as a draft until it is reviewed, and has a clean copy', async (t) => {
+test('a printed working paper is marked as a draft until it is reviewed, but can also be printed without the mark', async (t) => {
   const {chief, auditor, paper, sign, review} = await workingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
@@ -156,7 +156,7 @@ test('the printed notice warns if it has no audit dates, and the printed schedul
   t.regex(await schedule(), /พ้นจากหน่วย/)
 })
 
-test('a report does not repeat the word for "audit" before the engagement’s title, unless its request was submitted that way', async (t) => {
+test('a report does not double the word "audit" before the engagement’s title, but an already submitted report keeps its wording', async (t) => {
   const office = await setUpFindingResponses(t)
   const {
     deps: {db},
@@ -172,7 +172,7 @@ test('a report does not repeat the word for "audit" before the engagement’s ti
   t.is((await engagementReportApproval.draw(db, engagementId))?.title, title)
 })
 
-test('a request to amend a finding puts the audit’s title in quotation marks only if it was submitted that way', async (t) => {
+test('a new request to amend a finding puts the audit’s title in quotation marks, and an older request keeps its submitted wording', async (t) => {
   const office = await setUpFindingResponses(t)
   const id = idFromPath(await office.amends(await office.issued()))
   const draw = (names?: Record<string, string>) => findingEditionApproval.draw(office.deps.db, id, names)

@@ -68,7 +68,7 @@ async function office(t: ExecutionContext) {
   return {...made, third, thirdId, hr, transfer, rowOf, notify}
 }
 
-test('an auditor’s days after a transfer order count neither as scheduled nor as capacity, until the order is cancelled', async (t) => {
+test('days after an auditor’s transfer date are excluded from scheduled and available days, until the transfer order is cancelled', async (t) => {
   const {deps, hr, chief, other, what, place, engagement, transfer, rowOf} = await office(t)
   const order = await transfer('15/11/2570')
   t.like(await rowOf(other), {taken: 10, months: {1: {working: 10, left: 0}, 2: {working: 0, left: 0}}})
@@ -220,7 +220,7 @@ for (const wasMember of [true, false])
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
-test('scheduling other days on the same audit does not count as returning the days that were handed over', async (t) => {
+test('when a handover is reversed, its scheduled days cannot be marked as returned merely because the original auditor got other days on the audit', async (t) => {
   const {chief, other, place, back} = await passedInVain(t, false)
   await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
   const [, days] = (await readPageJson(chief, back)).rows
@@ -246,7 +246,7 @@ test('the handover memorandum cites the transfer order with its issuer and date'
   t.regex(await textOf(chief, `/personnel/officials/${other}/handover/print`), /ตามคำสั่ง\S+ ที่ 77\/2570 ลงวันที่ \d+ มกราคม/)
 })
 
-test('a successor who is busy or not independent is refused', async (t) => {
+test('audit work cannot be handed over to an auditor who is already booked or not independent of the agency', async (t) => {
   const {deps, chief, auditor, third, thirdId, agency, special} = await office(t)
   const his = await loadModuleResponsibilities(deps, 'audit', auditor, '2027-10-01')
   const why = async () =>
@@ -258,7 +258,7 @@ test('a successor who is busy or not independent is refused', async (t) => {
   await his.passAll(chief, chief)
 })
 
-test('a draft plan cannot be submitted until an item whose auditor retires beforehand has been handed over', async (t) => {
+test('a draft plan that assigns an audit to an auditor who will have retired cannot be submitted until the audit is reassigned', async (t) => {
   const {deps, chief, auditor, agency, auditors, plan, propose} = await setUpAuditPlanning(t)
   await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
   await setRetirementDate(deps, auditor, '2027-10-01')

@@ -16,7 +16,7 @@ for (const [kind, name] of Object.entries({
   obstruction: 'obstruction-reported',
   'accepted-risk': 'accepted-risk-taken-up',
 }))
-  test(`a referral of type ${kind} is due until it is reported to the governor, and a late report remains a breach`, async (t) => {
+  test(`a referral to the governor of type ${kind} is shown as due until it is made, and remains a breach if it is made late`, async (t) => {
     const rule = `comptroller-general/${name}`
     const {deps, chief, address} = await setUpAuditInFieldwork(t)
     t.like(await readStoredRuleResult(deps, chief.client, rule), {outcome: 'not-applicable'})

@@ -89,8 +89,8 @@ test('the rules require the charter to be approved, published, and reviewed in e
 test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
   const {deps, chief, unit, id} = await auditOffice(t)
   const page = '/audit/auditors'
-  // The database is changed directly, because no form accepts another reporting line. Only units recorded earlier can
-  // have one.
+  // The test changes the database directly, because the forms only let an audit unit report to the governor. Only older
+  // data can contain an audit unit that reports to somebody else.
   const place = async (name: string) => {
     await deps.db
       .updateTable('unit')
@@ -204,7 +204,7 @@ test('an annual plan is in breach until it cites the existing long-term plan', a
   t.regex(stranger.text, /href="#f-longTermPlanId"/)
 })
 
-/** The default values of the form for a plan's basis. */
+/** The default input for the form that records what an annual audit plan is based on. */
 const foundation = {
   ...{longTermPlanId: '', foundation: '', auditors: '2', leaveDays: '10', trainingDays: '6', otherDays: '20'},
   ...{reserveDays: '0', reserveBudget: '0', earlierOn: '', earlierBy: '', earlierLetter: '', version: '1'},
@@ -239,7 +239,7 @@ test('a plan approved before Mukda by someone without authority is in breach unt
   )
 })
 
-test('an earlier approval needs confirmation if its date is long past, and is listed among the backdated entries', async (t) => {
+test('entering a plan approval from long ago requires the user to confirm the date, and is listed among the backdated entries', async (t) => {
   const {chief, plan} = await setUpAuditPlanning(t)
   const earlier = {...foundation, earlierBy: 'other', earlierLetter: 'ท 1', confirmed: 'none'}
   t.is((await chief.client.post(`${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2569'})).status, 409)

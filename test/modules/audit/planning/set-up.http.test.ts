@@ -42,7 +42,7 @@ test('in a new office, audit forms link to their missing prerequisites before an
   t.regex(concluded.text, /<li><a href="\/audit\/universe/)
 })
 
-test('the auditors who count as possible reviewers come from the personnel register, whether or not they have an account', async (t) => {
+test('another auditor in the personnel register is treated as available to review a working paper, even without an active account', async (t) => {
   const {deps, unit, staff, chief, auditor, paper, sign, review} = await workingPaperOffice(t)
   const page = await paper(chief)
   await sign(chief, page)

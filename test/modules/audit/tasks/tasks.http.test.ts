@@ -110,7 +110,7 @@ test('an auditee’s objection is a task for the team from the unit head’s con
   t.deepEqual(await came(auditor), [])
 })
 
-test('a due reply is a task for all auditors; a tort case is a task for the auditor in charge, and also for the chief auditor when overdue', async (t) => {
+test('a reply owed to an external body is a task for all auditors; a tort case is a task for its auditor and, when overdue, for the chief auditor', async (t) => {
   const {auditor, chief, agency} = await auditedAgency(t)
   const finding = await postAccepted(
     t,

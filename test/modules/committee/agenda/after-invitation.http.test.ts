@@ -61,7 +61,7 @@ test('printed minutes say that they are a draft until a meeting confirms them', 
   t.notRegex(await printed(), /\(ร่าง\)/)
 })
 
-test('a noted item can have a task, which appears in the minutes and the next agenda, but a deferred item cannot', async (t) => {
+test('a task can be assigned on an acknowledged agenda item but not on a deferred one, and appears in the minutes and the next agenda', async (t) => {
   const {secretary, meeting, items, committeeId, post, read, end, minutes} = await meetingWithClock(t, [
     agendaItemInput(),
     agendaItemInput(),
@@ -156,7 +156,7 @@ test('a secretary who is a party to a letter’s follow-up item cannot open the 
   for (const page of [answerForm, `${answerForm}/withdrawal`]) t.is((await secretary.get(page)).status, 404)
 })
 
-test('a recusal from one follow-up passes to the next follow-up of the same letter', async (t) => {
+test('a member who is recused from an agenda item that follows up a letter is also recused from the next item that follows up that letter', async (t) => {
   const {secretary, members, next, followUp, plan, followUps} = await followedLetter(t)
   const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
   await postAcceptedForm(t, secretary, `${next}/notice`, notice)

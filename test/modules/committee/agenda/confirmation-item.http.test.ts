@@ -3,7 +3,7 @@ import {meetingCalledForToday, postAcceptedForm} from '../../../support/committe
 
 const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
 
-test('an agenda’s confirmation item follows the minutes awaiting confirmation, even if an urgent meeting is held after the agenda was sent', async (t) => {
+test('the agenda item for confirming minutes is kept up to date with the unconfirmed minutes, even if an urgent meeting is held after the agenda was sent', async (t) => {
   const {secretary, members, committeeId, meeting} = await meetingCalledForToday(t, {items: []})
   const plan = (heldOn: string) =>
     postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '13:30', place: 'ห้องเดิม'})

@@ -3,7 +3,7 @@ import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 
-/** The notice that names the members who still have a copy. */
+/** The on-screen notice that lists the members who have not returned their numbered copy of a secret document. */
 async function copiesOut(secretary: Client, meeting: string): Promise<{items: {text: string}[]}[]> {
   const {notices} = (await secretary.getJson(meeting)).json()
   return notices.filter(({items}: {items: unknown[]}) => items.length > 0)

@@ -84,7 +84,7 @@ test('a withdrawn attachment’s name appears nowhere once its item is secret', 
   t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับ 1 ฉบับ/)
 })
 
-test('a download is visible to the member who made it and to the secretary, but to no other member', async (t) => {
+test('the record of who downloaded an attachment is visible to that member and the secretary, but not to other members', async (t) => {
   const {secretary, members, items} = await meetingCalledForToday(t, {there: 0})
   const [item = ''] = items
   const [chair, , reader] = members

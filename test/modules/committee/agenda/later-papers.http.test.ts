@@ -10,7 +10,7 @@ import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meet
 import {readPanelModel} from '../../../support/committee/member-acts.ts'
 import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
 
-test('a corrected deadline updates an unedited draft letter, and other letters show a warning', async (t) => {
+test('correcting a task’s deadline updates an unedited draft letter about the task, and adds a warning to letters that cannot be updated', async (t) => {
   const {deps, secretary, head, give} = await resolvedMeeting(t)
   const who = 'ทุกส่วนราชการ'
   const all = `${toTaskCorrectionPath(await give({who}))}/all`

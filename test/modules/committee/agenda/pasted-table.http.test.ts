@@ -15,8 +15,8 @@ test('a pasted table keeps its columns from the item to the minutes, and a recus
   for (const step of ['ending', 'minutes', 'minutes/sending'])
     await postAcceptedForm(t, secretary, `${meeting}/${step}`)
 
-  // The secretary's copy of the agenda goes to everyone and shows only this item's number, so the test reads as a
-  // member.
+  // The test reads the agenda as a member who is not recused. The secretary's printout is distributed to everyone,
+  // including the recused member, so it omits this item's content.
   const reader = members.find(({name}) => !name.includes('ปิติ'))!.client
   const sheets = [`${meeting}/print`, `${meeting}/minutes/print`]
   for (const path of [item, `${meeting}/minutes`, ...sheets]) {

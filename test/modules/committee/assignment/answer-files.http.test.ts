@@ -63,7 +63,7 @@ test('a follow-up item’s enclosures are updated when the answer is corrected, 
   t.deepEqual(await names(), [])
 })
 
-test('a deferred follow-up has each file once, without the one that the secretary withdrew', async (t) => {
+test('a deferred follow-up item carries each attachment to the next meeting once, except an attachment that the secretary withdrew', async (t) => {
   const {secretary, members, next, plan, followUps, answer, files, names} = await answered(t)
   await postAcceptedForm(t, secretary, `${(await followUps(next))[0]?.path}/papers/${(await files())[0]?.id}/removal`)
   await answer('b.pdf', '2')
@@ -75,7 +75,7 @@ test('a deferred follow-up has each file once, without the one that the secretar
   t.deepEqual(await names(), ['คลัง - b.pdf'], 'a meeting keeps what it had when it began')
 })
 
-test('the copied attachment of a secret answer is encrypted and hidden from recused members, and none is copied for a docket', async (t) => {
+test('an attachment copied from a secret task’s answer to the agenda is encrypted and hidden from recused members, and is not copied for a confidential case', async (t) => {
   const office = await answered(t, {secrecy: 'secret', parties: 'นายปิติ ยินดี'})
   const {deps, members, committeeId, files, plan} = office
   const [file] = await files()

@@ -18,7 +18,8 @@ const done = {state: 'done', outcome: 'สำรวจครบ 40 รายก�
 
 test('a unit’s task appears on the Today page of its head and contact, who can answer with files and correct the answer', async (t) => {
   const {secretary, head, contact, staff, give, item, meeting, members, deps} = await resolvedMeeting(t)
-  // Sends the minutes first, so that answering regenerates minutes that the answering user may not read.
+  // The minutes are sent first. Answering the task then regenerates the minutes, which must work even though the
+  // answering user has no permission to read them.
   await postAcceptedForm(t, secretary, `${await postAcceptedForm(t, secretary, `${meeting}/minutes`)}/sending`)
   const path = await give()
   const district = await deps.db.selectFrom('unit').select('id').where('kind', '=', 'district-office').execute()
@@ -81,7 +82,7 @@ test('a task assigned to an unknown name reaches no one until the secretary assi
   t.deepEqual(await deps.db.selectFrom('file').select('id').where('subject', '=', 'ResolutionTask').execute(), [])
 })
 
-test('the secretary is asked which of two namesakes is meant', async (t) => {
+test('assigning a task to a name that two officials share asks the secretary to choose between them', async (t) => {
   const {deps, secretary, item, treasuryId} = await resolvedMeeting(t)
   for (const positionNumber of ['71', '72'])
     await insertTestOfficial(deps, treasuryId, {firstName: 'ก้อง', surname: 'เกียรติไกร', positionNumber})
@@ -95,7 +96,7 @@ test('the secretary is asked which of two namesakes is meant', async (t) => {
   t.true((await secretary.getJson('/resolutions/tasks')).json().items[0].hasOwner)
 })
 
-test('only the unit head sees a task from a secret item, and without the resolution', async (t) => {
+test('a unit’s task from a secret agenda item is shown to the unit head but not the unit’s contact, and omits the resolution’s text', async (t) => {
   const {head, contact, give} = await resolvedMeeting(t, {secrecy: 'secret', title: 'พัสดุสูญหาย'})
   const path = await give()
   t.is((await contact.get(path)).status, 404)
@@ -220,7 +221,7 @@ test('an oversight letter reaches its addressee and the next agenda, and a wrong
   t.deepEqual(await readers(), [404, 404, 200])
 })
 
-test('a secret past meeting stays secret in the auditors’ list after it is withdrawn', async (t) => {
+test('the auditors’ list of late entries hides a secret meeting’s details, even after the meeting’s record is withdrawn', async (t) => {
   const {deps, nobody, secretary, committeeId, treasuryId} = await resolvedMeeting(t)
   const auditor = nobody.as((await person(deps, {roles: ['auditor'], unitId: treasuryId})).cookie)
   for (const [signer, secret] of [

@@ -41,7 +41,7 @@ test('each agency answers a shared task separately, and documents and lists show
   t.true(lines[4]?.endsWith(`1 จาก ${(await rows()).length} งาน`))
 })
 
-test('a shared task is corrected or removed for all owners at once, and an owner who has answered cannot be left out', async (t) => {
+test('a task with several assignees is corrected or removed for all of them at once, and a correction cannot drop an assignee who has answered', async (t) => {
   const {secretary, rows, otherPath, minuted} = await forAll(t)
   const path = `${toTaskCorrectionPath(otherPath)}/all`
   const answers = async () => (await rows()).map(({id, outcome}) => [id, outcome])

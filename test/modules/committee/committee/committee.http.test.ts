@@ -196,7 +196,7 @@ test('the nightly job gives a new governor access to the committee that the gove
   t.is((await client.as(governor.cookie).get(`/committees/${committee}`)).status, 200)
 })
 
-test('a closed committee is listed separately and accepts no new members', async (t) => {
+test('a dissolved committee is listed apart from the active committees and accepts no new members', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await insertTestCommittee(deps, unitId)
   const path = `/committees/${committee}`

@@ -69,7 +69,7 @@ test('the seat of a secretary who has moved is vacant until it is handed over', 
   t.deepEqual([await of(from), await isVacant()], [[], false])
 })
 
-test('a member who was seated again after a return hands over only the later seat', async (t) => {
+test('an official who left a committee and was later reappointed hands over only the later appointment', async (t) => {
   const {deps, committeeId, from, to, keeper, seat, kind} = await officeWithLeaver(t)
   await seat('secretary')
   const {officialId, name} = from

@@ -7,7 +7,7 @@ import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
 
-test('the import matches members by their names in the order, and namesakes only by position number', async (t) => {
+test('the member import matches names in the appointment order to officials, and needs a position number if two officials share a name', async (t) => {
   const {deps, unitId, secretary, nobody, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
   const chair = await insertTestOfficial(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
   const married = await insertTestOfficial(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
@@ -48,7 +48,7 @@ test('the import preview says that a secretary who is not a member has no vote',
   t.regex(html, /ไม่มีสิทธิออกเสียง/)
 })
 
-test('a vice-chair is seated as a member where there is no such seat, and the preview says so', async (t) => {
+test('an imported vice-chair becomes an ordinary member if the committee type has no vice-chair, and the preview says so', async (t) => {
   const {secretary, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
   const lines = [headings, 'หัวหน้าสำนักงานจังหวัด,รองประธานกรรมการ']
   t.like(await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, lines), {

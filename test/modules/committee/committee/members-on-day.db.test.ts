@@ -73,7 +73,7 @@ test('the chair is listed first and the secretary last, and the secretary is not
   )
 })
 
-test('the current governor holds the governor’s seat; an acting governor is the stand-in, or holds the seat if there is no governor', async (t) => {
+test('the governor’s committee seat belongs to the current governor; an acting governor is listed as substitute, or takes the seat if the post is vacant', async (t) => {
   const {deps, id, committee, on, acts} = await house(t)
   await insertTestMember(deps, committee, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
   const deputy = await person(deps, {name: 'นายรอง คนที่หนึ่ง'})

@@ -10,7 +10,7 @@ const seats = [
 
 const on = (day: string) => buildCommitteeFacts({kind: 'ocsc-subcommittee'}, seats, new Set(), day)
 
-test('the delay in filling a vacancy is reported from the date it was filled until the term ends', (t) => {
+test('once a vacant seat is filled, the number of days it was vacant is reported until the seat’s term ends', (t) => {
   t.like(on('2026-11-30'), {oldestVacancyOn: '2026-10-01', slowestRefillDays: undefined})
   t.like(on('2026-12-01'), {oldestVacancyOn: null, slowestRefillDays: 61, termDaysLeftAtSlowestRefill: 823})
   t.is(on('2028-12-31').slowestRefillDays, 61)

@@ -135,7 +135,7 @@ test('a decided item and a comment on it can be corrected until the minutes are 
   t.is((await secretary.post(correction, {title: 'ก', reason, version: String(Number(version) + 2)})).status, 409)
 })
 
-test('a visit and a letter on the wrong project are removed, the letter first', async (t) => {
+test('a site visit and a letter that were recorded on the wrong project can be removed, provided that the letter is removed first', async (t) => {
   const {deps, secretary, members, committeeId} = await committeeWithMembers(t, {kind: 'good-governance'})
   const choose = (name: string) =>
     postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, {fiscalYear: '2570', name, agency: 'แขวง'})

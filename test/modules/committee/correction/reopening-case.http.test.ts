@@ -3,7 +3,7 @@ import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 
-test('a disciplinary case that was wrongly deferred and wrongly noted still gets its resolution', async (t) => {
+test('a disciplinary case that was mistakenly recorded as deferred or merely acknowledged can be reopened and given a resolution', async (t) => {
   const {reported, meeting, secretary} = await subcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})

@@ -131,7 +131,7 @@ test('undoing a cancellation asks members to reply again, and is rejected if a l
   t.regex(await refusal(meeting), /เรื่องที่เลื่อนไว้ได้นำเข้าพิจารณา/)
 })
 
-test('a recusal can be recorded after the vote, once the vote no longer counts the member', async (t) => {
+test('a member’s recusal can be recorded after a vote only once that member’s vote has been corrected to an abstention', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, refusal, plan, begin, firstItem} = await office(t, {
     items: [agendaItemInput(), agendaItemInput()],
   })
@@ -156,7 +156,7 @@ test('a recusal can be recorded after the vote, once the vote no longer counts t
   for (const path of [item, await firstItem(next)]) t.is((await client.get(path)).status, 404)
 })
 
-test('confirmed minutes are amended by a later resolution, and both stay', async (t) => {
+test('a later resolution can amend confirmed minutes, and both the original text and the amendment are kept', async (t) => {
   const {secretary, meeting, item, post, plan, refusal, begin, firstItem} = await office(t)
   async function decide(path: string, text: string) {
     await post(`${path}/opening`)

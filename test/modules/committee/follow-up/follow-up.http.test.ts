@@ -28,7 +28,7 @@ test('an open task appears in part 3 of the next agenda, where answers update th
   t.deepEqual(await followUps(await plan('1/2/2570')), [], 'what is done comes on no further agenda')
 })
 
-test('a follow-up item is added and withdrawn with its tasks, but stays off an agenda from which the secretary withdrew it', async (t) => {
+test('a follow-up agenda item is added and removed automatically with its tasks, but is not added again after the secretary withdraws it', async (t) => {
   const {secretary, give, plan, followUps} = await resolvedMeeting(t)
   const next = await plan()
   const states = async () => (await followUps(next)).map(({state}) => state)
@@ -51,7 +51,7 @@ test('a follow-up item is added and withdrawn with its tasks, but stays off an a
   t.deepEqual(await states(), ['withdrawn', 'withdrawn'])
 })
 
-test('a follow-up that a meeting does not reach is on the next agenda once', async (t) => {
+test('a follow-up item that is still undiscussed when the meeting ends appears exactly once on the next agenda', async (t) => {
   const {secretary, members, give, plan, followUps} = await resolvedMeeting(t)
   await give()
   const today = await plan('15/1/2570')
@@ -67,7 +67,7 @@ test('a follow-up that a meeting does not reach is on the next agenda once', asy
   )
 })
 
-test('the follow-up of a secret item stays as secret and keeps its recusals', async (t) => {
+test('an agenda item that follows up a secret item inherits its secrecy level and its recused members', async (t) => {
   const office = await resolvedMeeting(t, {secrecy: 'very-secret', parties: 'นายปิติ ยินดี'})
   const {deps, secretary, members, give, plan, followUps} = office
   const path = await give()
@@ -91,7 +91,7 @@ test('the follow-up of a secret item stays as secret and keeps its recusals', as
   t.is((await recused?.client.get(item.path))?.status, 404, 'also when his name is taken off it')
 })
 
-test('a docket’s details are neither copied to a later agenda nor shown to the task’s owner', async (t) => {
+test('details of a confidential case are neither copied to a follow-up agenda item nor shown to the task’s assignee', async (t) => {
   const {deps, head, committeeId, give, plan, followUps} = await resolvedMeeting(t)
   await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep', sourceId: committeeId}).execute()
   t.is((await head.get(await give())).status, 404)

@@ -41,7 +41,7 @@ async function office(t: ExecutionContext) {
   return {...made, record, recorded, page, plan, confirms, outcomes}
 }
 
-test('a past meeting is recorded from its minutes, and the next one follows it', async (t) => {
+test('a past meeting can be entered from its paper minutes, and is treated as the previous meeting when the next one is planned', async (t) => {
   const {deps, secretary, members, committeeId, recorded, page, plan, confirms} = await office(t)
   const past = await recorded()
   const {text} = await members[1]!.client.get(past)
@@ -118,7 +118,7 @@ test('correcting a past meeting’s date, number and wording updates the resolut
   t.like((await page('/resolutions/tasks')).items, [{what: 'ให้ทบทวนกรอบ'}])
 })
 
-test('a withdrawn meeting leaves no task, result or item behind, and frees its number', async (t) => {
+test('withdrawing a past meeting removes its tasks, compliance results and agenda items, and makes its number available again', async (t) => {
   const {deps, secretary, recorded, page, plan, confirms, outcomes} = await office(t)
   await recorded({number: '2', doneOn: '4/1/2570', 'who-1': '', 'dueOn-1': ''})
   const before = (await outcomes()).length
@@ -223,7 +223,7 @@ test('the time and place of a past meeting can be corrected, and a mistaken lett
   await postWithCurrentVersion(t, secretary, `${meeting}/withdrawal`, {reason})
 })
 
-test('a resolution recorded from paper is not counted as passed, and a task without a due date is not counted as on time', async (t) => {
+test('a resolution entered from paper minutes is not assumed to have passed, and a task without a due date is not reported as on time', async (t) => {
   const {secretary, committeeId, recorded, page} = await office(t)
   await recorded({'text-4': 'ไม่อนุมัติให้ย้าย', 'dueOn-1': ''})
   t.is((await page('/resolutions?q=ไม่อนุมัติ')).items[0].badge.label, 'มติตามรายงานการประชุม')

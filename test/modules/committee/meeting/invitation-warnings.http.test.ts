@@ -2,7 +2,7 @@ import test from 'ava'
 import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
-test('the draft of an invitation warns its signer only when the notice period has passed', async (t) => {
+test('a draft invitation warns its signer only if it is too late to give members the required advance notice', async (t) => {
   const {secretary, committeeId} = await committeeWithMembers(t, {})
   async function invitationFor(heldOn: string) {
     const meeting = await postAcceptedForm(t, secretary, '/meetings', {

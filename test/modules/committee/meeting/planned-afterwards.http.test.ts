@@ -4,7 +4,7 @@ import {meetingTypedLater, proceedingsFormActions, proceedingsRowInput} from '..
 
 const place = {startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 
-test('a meeting that was held without Mukda is entered afterwards and reaches draft minutes', async (t) => {
+test('a meeting that was held without Mukda can be entered afterwards, and draft minutes can be generated for it', async (t) => {
   const office = await meetingTypedLater(t, [agendaItemInput()])
   const {secretary, committeeId, members} = office
   await office.record(office.plain)
@@ -24,7 +24,7 @@ test('a meeting that was held without Mukda is entered afterwards and reaches dr
   t.regex(minutes, /18 มกราคม.*เรื่องที่จดไว้ในสมุด/)
 })
 
-test('a meeting that is entered afterwards takes over no item that a later meeting deferred', async (t) => {
+test('a past meeting that is entered late does not receive agenda items that were deferred at a more recent meeting', async (t) => {
   const office = await meetingTypedLater(t, [agendaItemInput({title: 'เรื่องที่เลื่อนไป'})])
   const {secretary, committeeId, items} = office
   await office.record({...office.plain, ...proceedingsRowInput(items[0], {outcome: 'deferred'})})

@@ -129,7 +129,7 @@ test('a meeting recorded on a later date does not print the data entry times as 
   t.is((await minutes()).begins, 'เริ่มประชุมเวลา 13.30 น.')
 })
 
-test('minutes that were sent in an older wording keep it when a letter is written', async (t) => {
+test('minutes that were sent with an earlier release’s wording are not reworded when a letter about a resolution is written', async (t) => {
   const {deps, secretary, meeting, items, post, end, minutes} = await meetingWithClock(t)
   for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   await post(`${items[0]}/resolution`, assent)
@@ -158,7 +158,7 @@ test('a meeting is numbered within the year of its date', async (t) => {
   t.regex((await secretary.getJson(second)).json().title, / 1\/2570/)
 })
 
-test('a corrected number reaches invitation, minutes and the next agenda, until the minutes are confirmed', async (t) => {
+test('a corrected meeting number appears in the invitation, the minutes and the next agenda, and cannot be changed after the minutes are confirmed', async (t) => {
   const {deps, secretary, meeting, committeeId, post, read, edit, end, minutes, versionOf} = await meetingWithClock(t)
   const path = `${meeting}/number`
   await edit(path, {number: '3'})

@@ -11,7 +11,7 @@ const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}
 const letter = {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'มห 1', sentOn: '15/1/2570'}
 const hours = {opened: '09:00', ended: '10:00'}
 
-/** A meeting whose first item is open. */
+/** Sets up a meeting in progress, with its first agenda item under discussion. */
 async function sitting(t: ExecutionContext, agenda?: Parameters<typeof meetingWithClock>[1], there = 6) {
   const office = await meetingWithClock(t, agenda, there)
   const {deps, secretary, meeting, members, committeeId, post} = office
@@ -72,7 +72,7 @@ test('sent minutes cannot be confirmed while they record a dissent by an absent 
   t.regex((await secretary.get(`${href}/vote/withdrawal`)).text, /ใช้รับรองรายงาน/)
 })
 
-test('a resolution passed without a vote count takes its number present from the corrected attendance', async (t) => {
+test('correcting the attendance updates the number of members present for a resolution that passed without a vote count', async (t) => {
   const {meeting, item, ids, post, edit, end, facts} = await sitting(t, undefined, 5)
   await post(`${item}/resolution`, {way: 'assent', text: motionText})
   await end()
@@ -141,7 +141,7 @@ test('a defeated motion is printed before its vote count, and the decision after
     t.regex(await html(`${paper}/print`), order)
 })
 
-test('those who voted for a lost motion are its dissenters', async (t) => {
+test('members who voted for a defeated motion are treated as dissenting from the committee’s decision', async (t) => {
   const {secretary, item, ids, post, edit, end, facts} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 2 ? 'for' : 'against']))
   const vote = {way: 'by-name', text: motionText, ...choices}
@@ -167,7 +167,7 @@ test('ending a meeting closes an open announcement item, and the minutes name th
   t.regex(paragraphs.find((xml) => xml.includes('>1.1')) ?? '', /<w:keepNext\/>/)
 })
 
-test('an item from a cancelled meeting is labelled as carried over, not as a matter arising', async (t) => {
+test('an agenda item from a cancelled meeting is labelled as carried over, not as a follow-up to an earlier discussion', async (t) => {
   const {meeting, committeeId, post, read, edit} = await meetingWithClock(t, undefined, 0)
   await edit(`${meeting}/cancellation`, {})
   const {agenda} = await read(await post('/meetings', {committeeId, ...plan}))

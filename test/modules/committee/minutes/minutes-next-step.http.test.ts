@@ -2,7 +2,7 @@ import test from 'ava'
 import {confirmWithCorrections} from '../../../support/committee/meeting-room.ts'
 import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
 
-test('the page of sent minutes shows the next step until a later meeting can confirm them', async (t) => {
+test('after minutes are sent to the members, their page explains what to do next until a later meeting can confirm them', async (t) => {
   const {secretary, members, meeting, committeeId} = await meetingCalledForToday(t, {items: []})
   const minutes = `${meeting}/minutes`
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

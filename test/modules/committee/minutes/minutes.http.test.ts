@@ -125,7 +125,7 @@ async function nextMeeting(
 
 const assent = {way: 'assent', text: 'รับรองรายงานการประชุม'}
 
-test('the resolution that confirms the minutes records their confirmation', async (t) => {
+test('passing a resolution to confirm the previous minutes marks those minutes as confirmed', async (t) => {
   const office = await ended(t)
   const {secretary, meeting, minutes} = office
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
@@ -140,7 +140,7 @@ test('the resolution that confirms the minutes records their confirmation', asyn
   t.is((await secretary.getJson(`${next}/room`)).json().items[0].confirm, null)
 })
 
-test('the meeting that confirms the minutes answers the remarks on them, or says why nothing changes', async (t) => {
+test('members’ comments on the minutes are answered at the confirming meeting, with a reason if the minutes are left unchanged', async (t) => {
   const office = await meetingCalledForToday(t, {items: []})
   const {secretary, members, meeting} = office
   const minutes = `${meeting}/minutes`

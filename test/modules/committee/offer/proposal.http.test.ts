@@ -44,7 +44,7 @@ test('a member who proposes an item is notified that it was added to the agenda,
   t.like((await listed(mali.client, path))[1], {state: 'placed', item: null})
 })
 
-test('the secretary enters and withdraws a proposal from paper, but sees none that concerns her', async (t) => {
+test('the secretary can enter and withdraw an agenda proposal received on paper, but cannot see a proposal that concerns the secretary', async (t) => {
   const {secretary, mali, committeeId} = await comingMeeting(t)
   const path = `/committees/${committeeId}/proposals`
   const wrong = await secretary.post(path, {proposal: idea.proposal, proposedOn: '16/1/2570'})

@@ -219,7 +219,7 @@ test('every page and form of the oversight is valid HTML in both languages', asy
     }
 })
 
-test('the report of a half year counts neither a project that was only planned nor a later answer', async (t) => {
+test('the half-year oversight report’s totals exclude projects that were only planned and answers received after the period', async (t) => {
   const {secretary, plan, project} = await overseers(t)
   await postAcceptedForm(t, secretary, `${project}/advice`, {
     addressee: 'agency',
@@ -238,7 +238,7 @@ test('the report of a half year counts neither a project that was only planned n
   t.regex((await secretary.get(`${plan}/report?year=2570&half=1`)).text, /แผนสอดส่อง 1 โครงการ .*สอดส่อง 0 โครงการ/)
 })
 
-test('a drafted notice is reworded and printed, and counts as sent only with its number and date', async (t) => {
+test('a draft oversight letter can be reworded and printed, and is treated as sent only once its number and date are entered', async (t) => {
   const {deps, secretary, members, plan, project, unitId} = await overseers(t)
   const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
   const page = async () => (await secretary.getJson(project)).json()
@@ -280,7 +280,7 @@ test('a drafted notice is reworded and printed, and counts as sent only with its
   t.is(await printedText(secretary, `${print}?edition=1`), issued)
 })
 
-test('a recommendation letter recorded after signing is archived as a later copy, and an unarchived letter cannot be printed', async (t) => {
+test('a recommendation letter that is entered after signing is archived as a copy made afterwards, and cannot be printed without an archived copy', async (t) => {
   const {deps, secretary, project} = await overseers(t)
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await postAcceptedForm(t, secretary, `${project}/advice`, advice)

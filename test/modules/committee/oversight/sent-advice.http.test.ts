@@ -45,7 +45,7 @@ test('the signer’s changes are shown wherever a recommendation letter is quote
   for (const page of (await quotations()).slice(0, 2)) t.deepEqual(await htmlProblems(page), [])
 })
 
-test('an assignment’s readers can open its sent letter and scan, but not a draft or a letter to another addressee', async (t) => {
+test('users who can read a task from a recommendation letter can open the sent letter and its scan, but not a draft or a letter to someone else', async (t) => {
   const {secretary, head, contact, staff, unitId, draft, assignment, signed} = await draftedAdvice(t)
   const governor = await staff('governor', 'นายเมือง ปกครอง', unitId)
   const statuses = (path: string) =>
@@ -64,7 +64,7 @@ test('an assignment’s readers can open its sent letter and scan, but not a dra
   t.deepEqual(await statuses(firstScan), [200, 404, 404, 404])
 })
 
-test('pages name the addressee of the printed letter, and a letter without a document keeps its addressee', async (t) => {
+test('pages show the same addressee as the printed letter, and show the recorded addressee if no printed letter is stored', async (t) => {
   const {deps, secretary, project, draft, signed, quotations} = await draftedAdvice(t)
   const {to} = (await secretary.getJson(draft.print)).json()
   t.regex(to, /คลังจังหวัด/)

@@ -70,7 +70,7 @@ test('after the invitation, pack pages keep their numbers and only changed pages
   for (const since of ['0', '99', 'x', '1&since=2']) t.is((await secretary.get(`${pack}?since=${since}`)).status, 404)
 })
 
-test('a postponement changes only the cover, and a reprocessed file creates a new version of the pack', async (t) => {
+test('postponing a meeting changes only the cover of its document pack, and reprocessing an attachment creates a new version of the pack', async (t) => {
   const {deps, secretary, meeting, first, pack} = await meetingWithPack(t)
   const [{id}] = (await model(secretary, first)).papers
   const rendition = deps.db.updateTable('fileRendition').where('fileId', '=', id)
@@ -148,7 +148,7 @@ test('sent minutes are included in the pack, filtered for each reader but with t
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
 })
 
-test('the upgrade numbers the packs of meetings with a sent invitation, and inserts the minutes as lettered pages', async (t) => {
+test('an upgrade assigns page numbers to the packs of meetings that were already announced, and gives inserted minutes page numbers with a letter suffix', async (t) => {
   const {db} = await upgradeTestDatabase(await releasedDatabase(t, 3))
   const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
   const sections = (await Promise.all(called.map(({id}) => loadPackPageLabels(db, id)))).flatMap((each) => [...each])

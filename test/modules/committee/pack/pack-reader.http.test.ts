@@ -86,7 +86,7 @@ test('the viewer shows the pack’s page numbers and jumps to a page, or explain
   t.regex((await go('4')).text, /ยังไม่มีเลขหน้า/)
 })
 
-test('the search names the page of a hit, unless the text was stored without pages', async (t) => {
+test('a search result shows the page number of the match, unless the file’s text was stored without page breaks', async (t) => {
   const {deps, member, meeting, first, paper} = await numbered(t)
   const store = (text: string) =>
     deps.db.updateTable('fileRendition').set({text}).where('fileId', '=', paper.id).execute()
@@ -174,7 +174,7 @@ test('the file name of a secret download contains only its number, classificatio
   t.is(await nameAt(member.client, `${meeting}/notes?as=word`), `บันทึกส่วนตัว ${rest}.docx`)
 })
 
-test('reading starts at the first item with content, and an item without a proposal says what it is', async (t) => {
+test('the pack viewer starts at the first agenda item with content, and says so if an item has no proposal to consider', async (t) => {
   const {secretary, committeeId, members} = await committeeWithMembers(t, {members: 4})
   const {client} = members[1]!
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}

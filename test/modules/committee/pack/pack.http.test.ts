@@ -79,7 +79,7 @@ test('a secret item is omitted from the pack of a member recused after their fir
   t.notRegex(text, secretItemPattern)
 })
 
-test('the secretary prints a member’s own pack, whose secret pages are a copy to be returned', async (t) => {
+test('the secretary can print a member’s meeting pack, which includes secret pages only once a numbered copy is registered for that member', async (t) => {
   const {secretary, member, recused, meeting, pack, secret} = await meetingWithPack(t)
   t.notRegex(
     (await downloadPdfPages(secretary, `${pack}?member=${member.id}`)).join(),
@@ -195,7 +195,7 @@ test('a corrected enclosure replaces the old one in a new pack version, which th
   t.is((await member.client.get(old.href)).status, 404, 'its earlier version goes with it')
 })
 
-test('the agenda lists the enclosures, and a single download carries its number', async (t) => {
+test('the agenda lists the enclosures, and a downloaded enclosure has its number in the file name', async (t) => {
   const {secretary, member, meeting, first, last} = await meetingWithPack(t)
   const names = []
   for (const item of [first, last]) {

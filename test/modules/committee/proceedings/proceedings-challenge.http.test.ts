@@ -16,7 +16,7 @@ const ballot = (item: string | undefined, member: {id: string} | undefined, vote
   [`keepVotesFor-${trailingId(item ?? '')}-${index}`]: votes,
 })
 
-test('a secret ballot that retained a challenged member can be recorded, corrected and removed after the meeting', async (t) => {
+test('a secret ballot that let a member stay despite a challenge to their impartiality can be recorded, corrected and removed after the meeting', async (t) => {
   const {deps, members, items, plain, record, minutes} = await meetingTypedLater(t)
   const printed = async () => (await minutes()).parts[3].items[0].paragraphs.join()
   const counted = () =>
@@ -36,7 +36,7 @@ test('a secret ballot that retained a challenged member can be recorded, correct
   t.deepEqual(await counted(), [{present: 6, challengedPresent: 0, keepVotesFor: null, unchallenged: null}])
 })
 
-test('an incomplete, impossible or defeated ballot on a challenge is rejected with a field error', async (t) => {
+test('a ballot on keeping a member whose impartiality was challenged is rejected if it is incomplete, has impossible counts or did not pass', async (t) => {
   const office = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
   const {members, items, plain, submit, record} = office
   for (const [typed, error] of [

@@ -43,7 +43,7 @@ test('after a conflict, fields that the secretary did not touch show what was sa
   t.deepEqual(listed, ['4.2 ผลการพิจารณา: มีมติโดยไม่มีผู้คัดค้าน'], 'only the field that both changed is listed')
 })
 
-test('a draft holds only what was typed, so it does not bring back older values of other fields', async (t) => {
+test('a saved draft of the proceedings stores only edited fields, so restoring the draft does not revert newer changes to other fields', async (t) => {
   const {secretary, meeting, items, path, stale, post, record} = await stalePage(t)
   await post(`${path}/draft`, {...stale, guests: 'นายแขก นิติกร'})
   t.like(await readProceedingsDefaults(secretary, meeting), {

@@ -41,7 +41,8 @@ const meetings = fc.record({
 type Meeting = typeof meetings extends fc.Arbitrary<infer Value> ? Value : never
 
 /**
- * Lists what happened at each item that was considered, in that order. Member 3 presides if members 0 and 1 are away.
+ * Lists what happened during each agenda item, in the order in which the items were discussed. The member at index 3
+ * presides if the chair (index 0) and the vice-chair (index 1) are absent.
  */
 function courseOf({order, absent, lastMember, isLastCutOff, items}: Meeting) {
   const came = everybody.filter((member) => !absent.includes(member))

@@ -76,7 +76,7 @@ test('all errors come back at once, each at its field, and nothing is stored', a
   await record(plain)
 })
 
-test('a lost quorum and a voter with an interest require one confirmation, and are then recorded as entered', async (t) => {
+test('proceedings with a lost quorum and a voter who has a conflict of interest are saved as entered after the secretary confirms the warnings', async (t) => {
   const office = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
   const {deps, meeting, members, items, plain, submit, record, minutes, secretary} = office
   t.like(await readProceedingsDefaults(secretary, meeting), absentFromItemInput(items[1], members[5], 'party'))
@@ -280,7 +280,7 @@ test('a past meeting stays on the secretary’s Today page until its proceedings
   t.notRegex((await secretary.get('/')).text, link)
 })
 
-test('using the room page on a later date adds no item order, arrivals or departures to the minutes', async (t) => {
+test('using the live meeting page after the meeting date does not put the order of items, arrivals or departures into the minutes', async (t) => {
   const {meeting, items, member, post, edit, minutes} = await meetingTypedLater(t)
   for (const index of [0, 1, 2, 3]) await member('arrivals', index)
   await post(`${meeting}/opening`)
@@ -312,7 +312,7 @@ test('members choose a presider for the item from which the presiding vice-chair
   t.notRegex(parts[3].items[1].paragraphs.join(), /สำหรับเรื่องนี้/)
 })
 
-test('a noted item with a task is shown as noted, and keeps its task through a correction', async (t) => {
+test('an agenda item that was only acknowledged keeps that outcome when it gets a task, and keeps the task when the proceedings are corrected', async (t) => {
   const {secretary, meeting, items, plain, post, record, minutes} = await meetingTypedLater(t)
   await record(plain)
   await post(`${items[0]}/tasks`, {what: 'รายงานผล', who: 'สำนักงานจังหวัด'})
@@ -321,7 +321,7 @@ test('a noted item with a task is shown as noted, and keeps its task through a c
   t.deepEqual((await minutes()).parts[3].items[0].resolution, ['ที่ประชุมรับทราบ', 'มอบหมาย สำนักงานจังหวัด: รายงานผล'])
 })
 
-test('the secretary must confirm an early departure that missed no item, and the deletion of a dissent', async (t) => {
+test('the secretary is asked to confirm if a member left early but is not marked absent from any item, or if a change would delete a dissent', async (t) => {
   const {members, items, plain, post, record, submit} = await meetingTypedLater(t)
   await record({...plain, ...proceedingsRowInput(items[2], {outcome: 'voted', for: '4', against: '1'})})
   await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})

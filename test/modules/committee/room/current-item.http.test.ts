@@ -28,7 +28,7 @@ test('closing the wrong item can be undone without a trace in the minutes', asyn
   t.regex(JSON.stringify((await end()).parts[3].items[0]), /ไม่ได้นำขึ้นพิจารณา/)
 })
 
-test('saving discussion notes opens an item, and no other item can be closed while it is open', async (t) => {
+test('saving discussion notes marks an agenda item as under discussion, and no other item can be concluded until it is finished', async (t) => {
   const {meeting, items, post, secretary, end} = await meetingWithClock(t, three)
   const notes = {discussion: 'ซักถาม', was: ''}
   t.is((await secretary.post(`${items[0]}/discussion`, notes)).status, 409)

@@ -3,7 +3,7 @@ import {meetingCalledForToday, postAcceptedForm} from '../../../support/committe
 
 type Shown = {name: string; badge: {label: string}; times: string[]}
 
-test('after a meeting the room shows who came, from when to when, and the quorum it began with', async (t) => {
+test('after a meeting, the meeting room page shows each member’s arrival and departure times and the quorum at the start', async (t) => {
   const {meeting, secretary, members} = await meetingCalledForToday(t, {there: 4})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)

@@ -26,8 +26,8 @@ type Noted = {
 }
 
 /**
- * Decides whether a motion passes by applying sections 13 to 16 and 79 to 82 member by member, independently of the
- * production code. Returns null if there is no quorum.
+ * A reference implementation that decides whether a motion passes, independently of the production code. It applies
+ * sections 13 to 16 and 79 to 82 of the Administrative Procedure Act. Returns null if there is no quorum.
  */
 function readByTheAct(people: readonly Noted[], recalled: boolean, chairSays: 'for' | 'against'): boolean | null {
   const members = people.filter(({secretary}) => !secretary)
@@ -35,7 +35,7 @@ function readByTheAct(people: readonly Noted[], recalled: boolean, chairSays: 'f
   const stays = ({challenged}: Noted) => challenged === null || 3 * challenged - 2 * (members.length - 1) >= 0
   const mayDecide = members.filter((each) => !each.concerned && stays(each))
   const decide = mayDecide.filter(({there}) => there)
-  // Section 79: for each member present, at most one may be absent, or two in a reconvened meeting.
+  // Section 79: the quorum is half of the eligible members, or one third in a reconvened meeting.
   const missing = mayDecide.length - decide.length
   if (decide.length === 0 || missing > decide.length * (recalled ? 2 : 1)) return null
   let balance = 0
@@ -82,7 +82,7 @@ const stayOf = ({id}: Noted, leftAt: string | null): AttendanceTable => ({
   version: 1,
 })
 
-test('whatever the attendance, recusals and votes, a meeting decides as sections 13-16 and 79-82 say', (t) => {
+test('for any attendance, recusals and votes, the outcome of a motion follows sections 13-16 and 79-82 of the Administrative Procedure Act', (t) => {
   const roll = dice(2539)
   const seen = {none: 0, carried: 0, lost: 0, ties: 0}
   for (let round = 0; round < 20_000; round++) {

@@ -73,7 +73,8 @@ test('a committee’s annual statistics show attendance, items considered and wh
     startsAt: '09:30',
     place: 'ที่เดิม',
   })
-  // The new agenda copies a recusal, so the first request rebuilds the secretary's permissions and is not counted.
+  // Planning the next meeting copied a recusal, which makes the next request reload the secretary's permissions. That
+  // request is sent first, so that its extra queries are not counted.
   await secretary.getJson(path)
   queries.reset()
   await secretary.getJson(path)

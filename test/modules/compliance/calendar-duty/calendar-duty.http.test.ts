@@ -128,7 +128,7 @@ test('a module has no duties for the period in which it was disabled', async (t)
   t.deepEqual(await breachedOn(deps, 'risk-plan-yearly'), ['2028-12-30'])
 })
 
-test('moving the records start date later logs every breach that it removes', async (t) => {
+test('moving the start date of the office’s record keeping forward logs every breach that disappears as a result', async (t) => {
   const {deps, start} = await idleOffice(t)
   await dawns(deps, '2028-10-05')
   const {length} = await breachedOn(deps, '%')
@@ -156,7 +156,7 @@ test('a committee’s duty to meet starts with its first full period', async (t)
   t.deepEqual(await breachedOn(deps, 'good-governance-meets'), ['2028-09-30'])
 })
 
-test('the upgrade moves a result from the plan record to the plan’s period', async (t) => {
+test('an upgrade reattaches a stored compliance result from the audit plan to the year for which the plan was required', async (t) => {
   const {deps, plan} = await setUpAuditPlanning(t, {today: '2027-10-01'})
   await runComplianceCheck(deps)
   const before = await resultsOf(deps, planRule)
@@ -184,7 +184,7 @@ test('a duty over a year overdue stays on the Today page until a later period re
   }
 })
 
-test('a salary round for government employees requires an order only once it has been started', async (t) => {
+test('a pay rise order for government employees becomes due only after their salary round has been started', async (t) => {
   const {deps, hr, somebody, confirmTable, begin} = await salaryOffice(t)
   await somebody(energyOfficeName, {
     personnelType: 'พนักงานราชการ',

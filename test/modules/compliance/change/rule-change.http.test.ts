@@ -68,7 +68,7 @@ quick(test)(
   },
 )
 
-test('only the responsible role drafts a rule change, no one approves their own, and the impact shows only results that the reader may see', async (t) => {
+test('only the responsible role can draft a rule change, the drafter cannot approve it, and its impact preview hides results that the user may not read', async (t) => {
   const {deps, as, model, save, province} = await setUpComplianceOffice(t)
   const centre = await as({roles: ['centre-head']})
   const officer = await as({roles: ['hr-officer']})
@@ -249,7 +249,7 @@ test('another province can import exported rule files, and errors name their loc
   t.like(await model(absenceRulePath), {title: shorter.title, citation: {certainty: 'recalled'}})
 })
 
-test('every pattern produces a valid rule for every fact that it offers', async (t) => {
+test('every rule template produces a valid rule for every record field that can be chosen in it', async (t) => {
   const {file} = requireCatalogueRule(shipped, absenceRuleId)
   for (const subject of shipped.subjects.values())
     for (const pattern of rulePatterns.filter((each) => subjectSupportsPattern(subject, each)))
@@ -323,7 +323,7 @@ test('adding a rule about a restricted field does not reveal that field', async 
   t.regex((await chief.get(await save(`${change}/proposal`, {route: 'governor'}, chief))).text, /เปลี่ยนไป 0 รายการ/)
 })
 
-test('an approved parameter replaces the office’s target, and cannot be set directly until the change is revoked', async (t) => {
+test('a parameter set by an approved rule change overrides the office’s own value, and cannot be edited until the change is revoked', async (t) => {
   const {deps, hr, model, save, approve} = await setUpComplianceOffice(t)
   const rule = 'civil-service/probation-evaluated'
   const path = `/compliance/rules/${rule}/parameters/months`
@@ -366,7 +366,7 @@ test('an earlier result keeps the citation that was in force on its date', async
 })
 
 quick(test)(
-  'only rules about a present state lack a reference date, so a later change does not affect closed records',
+  'every rule about a past event has a date that selects the rule’s version, so that later rule changes do not affect closed records',
   (t) => {
     const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
     const undated = [...shipped.rules.values()].filter(

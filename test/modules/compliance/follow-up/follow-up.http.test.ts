@@ -89,7 +89,7 @@ test('an assigned duty that is not yet overdue stays on the assignee’s Today p
 })
 
 quick(test)(
-  'the follow-up of a met recurring duty is settled only when its next due date moves, and then stays settled',
+  'an assignment to perform a recurring duty that is not in breach is finished only when the duty’s next due date moves, and is not reopened later',
   (t) => {
     const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
     const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
@@ -141,7 +141,7 @@ test('the assignee’s report is visible only to the result’s readers and does
   t.is((await head.get(file.href)).status, 404)
 })
 
-test('an approved exception shows as an excepted breach until it ends or is revoked', async (t) => {
+test('a breach with an approved exception is labelled as excepted until the exception expires or is revoked', async (t) => {
   const {deps, head, officer, governor, official, path, decide} = await office(t)
   const excepted = async (who: Client = governor) => (await read(who, '/compliance/results?excepted=yes')).total
   await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})
@@ -215,7 +215,7 @@ test('an exception recorded from paper requires a scan, and can be corrected or 
   t.is((await read(head, path)).exceptedUntil, null)
 })
 
-test('the follow-up of a docket’s result is invisible to outsiders and stays out of approval requests, findings and statements', async (t) => {
+test('work on a breach in a confidential case is hidden from outsiders and left out of approval requests, findings and compliance statements', async (t) => {
   const {deps, head, officer, official, colleague, docket} = await office(t)
   const outsiders = {
     official,
@@ -253,7 +253,7 @@ test('destroying a record deletes all text and files recorded about its results'
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
 })
 
-test('a follow-up moves with a merged personnel file, and voiding the file recalls its approval request', async (t) => {
+test('the handling of a breach moves to the surviving personnel file in a merge, and voiding the file recalls the related approval request', async (t) => {
   const {deps, head, treasury, resultOf} = await office(t)
   const kept = await insertCompliantOfficial(deps, treasury, {retiresOn: '2060-10-01'})
   const other = await insertCompliantOfficial(deps, treasury, {retiresOn: '2060-10-01'})
@@ -293,7 +293,7 @@ test('an auditor combines many breaches into one draft finding, which the staff 
   t.deepEqual((await read(keeper, items[0].href)).followUp.findings, [])
 })
 
-test('a statement counts each result once in print, Word and workbook, and a past year keeps its figures and trend', async (t) => {
+test('the annual compliance statement includes each result once in print, Word and Excel, and a past year keeps its figures and trend', async (t) => {
   const {deps, head, chief, officer, official, path} = await office(t)
   await confirmAsSecondPerson(chief, await fromPaper(head, path, {untilOn: '2027-10-31'}))
   await changeOfficial(deps, chief.officialId, {retiresOn: '2060-10-01'})

@@ -158,7 +158,7 @@ once(
   },
 )
 
-once('every rule subject returns the same records for a past date in small batches as in one batch', async (t) => {
+once('for every record type, loading a past date’s compliance data in small batches gives the same records as loading it at once', async (t) => {
   const deps = await seeded(t, exampleProvince)
   for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
     for (const {subject, facts} of listRuleSubjects(deps.modules)) {
@@ -169,7 +169,7 @@ once('every rule subject returns the same records for a past date in small batch
 })
 
 once(
-  'every rule subject’s projected facts match its facts on each date, even with auditors impaired for a week',
+  'for every record type, the data that the forecast projects equals the data loaded for each date, even if an auditor is barred for only a week',
   async (t) => {
     const deps = await seeded(t, exampleProvince)
     const day = (ahead: number) => addDays(deps.clock.today(), ahead)

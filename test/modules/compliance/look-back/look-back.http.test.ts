@@ -7,7 +7,7 @@ import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOr
 
 const path = '/compliance/look-back'
 
-test('a past day is shown as known then and as known now, with the results that differ', async (t) => {
+test('the look-back page compares a past date’s results as stored at the time with results recalculated from today’s records', async (t) => {
   const {deps, hr, as, model, treasury, province} = await setUpComplianceOffice(t)
   const away = {absentSince: '2026-12-01', absenceExcused: 0}
   const excused = await insertCompliantOfficial(deps, treasury, away)

@@ -107,7 +107,7 @@ for (const [what, typed, cause, alerts] of [
     )
   })
 
-test('a breach removed by recording timely acts is listed but raises no alert', async (t) => {
+test('a breach that disappears because on-time evaluations are entered afterwards is listed as removed, but raises no alert', async (t) => {
   const {deps, late, hr} = await officeInBreach(t)
   for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
     await createLinkedForm(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
@@ -116,7 +116,7 @@ test('a breach removed by recording timely acts is listed but raises no alert', 
   t.deepEqual(await readOpenAlerts(hr), [])
 })
 
-test('withdrawing a late act and re-entering it as on time raises an alert', async (t) => {
+test('withdrawing the record of a late action and entering it again with an on-time date raises an alert', async (t) => {
   const {deps, as, governor, model} = await setUpComplianceOffice(t)
   const officer = await as({roles: ['privacy-officer']})
   const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
@@ -158,11 +158,12 @@ test('the statement lists every breach that a setting change removes from the ex
   t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
 })
 
-test('a relaxed parameter that removes a current breach is listed with its editor', async (t) => {
+test('a breach that disappears because a rule’s parameter was relaxed is listed with the user who changed the parameter', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
   const keeper = (await serve(t, deps)).as(cookie)
-  // A parameter applies from today on, so it can only remove the breach of a future-dated act.
+  // A changed parameter applies only from today. The test therefore needs a breach with a future date, and uses an
+  // official's leave.
   const leave = await deps.db
     .selectFrom('officialLeave')
     .innerJoin('official', 'official.id', 'officialLeave.officialId')

@@ -53,7 +53,7 @@ async function office(t: ExecutionContext) {
   return {...people, save, propose, decide, misdateRetirement}
 }
 
-test('all readers of the statement get the same figures, and others only an unsigned extract of their own scope', async (t) => {
+test('everyone who may read the compliance statement sees the same figures, and other users get only an unsigned extract for their own scope', async (t) => {
   const {head, chief, governor, colleague} = await office(t)
   const path = `${year}/statement/print`
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
@@ -156,7 +156,7 @@ test('a returned statement shows live figures again, and a colleague can continu
   t.is((await read(successor, year)).officeStatement.next.href, begin)
 })
 
-test('a signature on paper gives the statement its own date, and can be withdrawn if it was recorded wrongly', async (t) => {
+test('a compliance statement signed on paper is dated by its signature rather than its entry, and a wrongly recorded signature can be withdrawn', async (t) => {
   const {deps, head, save, propose} = await office(t)
   const edition = await save(begin)
   const request = await propose(edition)
@@ -177,7 +177,7 @@ test('a signature on paper gives the statement its own date, and can be withdraw
   t.regex(await printed(typist, `${edition}/print`), /19 มกราคม/)
 })
 
-test('the year’s page prints and exports the edition that it names, also while an earlier edition is in force', async (t) => {
+test('the print and export buttons on a year’s page use the displayed version of the statement, even while an earlier version is in force', async (t) => {
   const {head, save, propose, decide} = await office(t)
   const buttons = async () => (await head.get(year)).text.match(/id="statement".*?download>/s)?.[0] ?? ''
   t.true((await buttons()).includes(`"${year}/statement/print"`))
@@ -224,7 +224,7 @@ test('a closed year’s statement cannot be signed on screen if it omits a breac
   t.is(await decide(updated, 'approve', client.as(governor.cookie)), 303)
 })
 
-test('secret matters change only the annex, which is frozen and hides a case from its accused', async (t) => {
+test('secret cases affect only the compliance statement’s annex, whose content is frozen and never shows a case to the accused', async (t) => {
   const {deps, head, chief, colleague, docket, bySystem, save, propose, decide} = await office(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const edition = await save(begin)
@@ -279,7 +279,7 @@ test('a long absence and its disciplinary case count only in the secret annex', 
   t.deepEqual((await read(head, edition)).differences, [])
 })
 
-test('each row of failures proposes its own units as responsible, and orders the duty done only if it is still open', async (t) => {
+test('the statement proposes the failing units as responsible for each breached rule, and an order to perform the duty only if it is still undone', async (t) => {
   const {deps} = await office(t)
   const figures = await readOfficeFigures(deps, deps.db, 2570)
   const tally = {ruleId: probation, isPractice: false, isExcepted: false, isPersonal: false, count: 1}
@@ -292,7 +292,7 @@ test('each row of failures proposes its own units as responsible, and orders the
   t.regex(`${older[0]?.owner} ${older[0]?.remedy}`, /\(Health\) (?!Establish the cause)/)
 })
 
-test('a rule that Mukda enforces is listed separately, and its breach is still a breach of law', async (t) => {
+test('the statement lists rules that the software enforces apart from other rules, but reports their breaches as breaches of law', async (t) => {
   const {deps, misdateRetirement} = await office(t)
   const modules = [...deps.modules]
   Object.assign(shippedCatalogue({modules}).rules.get(retirement) as Rule, {
@@ -307,7 +307,7 @@ test('a rule that Mukda enforces is listed separately, and its breach is still a
   t.deepEqual(await partsWithRule(), ['law', 'enforced'])
 })
 
-test('the results of an order count in the statement only while the order is signed and not secret', async (t) => {
+test('a personnel order’s compliance results are included in the statement only while the order is signed and not secret', async (t) => {
   const {deps, hr, official} = await hrDesk(t)
   const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
   await runComplianceCheck(deps)

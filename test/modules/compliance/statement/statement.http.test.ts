@@ -52,7 +52,7 @@ test('the statement counts exactly the results that are not secret', async (t) =
   )
 })
 
-test('a duty due on 30 September and one recorded later count in their own year, and as older breaches in the next', async (t) => {
+test('a duty missed by 30 September is a breach of that fiscal year even if entered later, and appears in the next year as an older breach', async (t) => {
   const {deps, treasury, absent, hr, model} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: null})
   const onProbation = (onProbationSince: string) =>
@@ -72,7 +72,7 @@ test('a duty due on 30 September and one recorded later count in their own year,
   t.like((await statementOn('2027-10-05', 2570)).removed, [{removedOn: '2027-10-05'}])
 })
 
-test('late corrective actions count against the agency and are listed open ones first, and the audit unit can still assign them', async (t) => {
+test('late corrective actions are attributed to the audited agency and listed with unfinished ones first, and the audit unit can assign them', async (t) => {
   const {deps, read} = await example(t)
   const {items} = await read('/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
   const findings = await deps.db

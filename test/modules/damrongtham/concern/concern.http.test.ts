@@ -78,7 +78,7 @@ quick(test)(
   },
 )
 
-test('until the people concerned are recorded, a matter is hidden from those whom its text mentions', async (t) => {
+test('until staff record whom a petition is about, it is hidden from everyone whom its text mentions', async (t) => {
   const {enter, called, take, officer, chief, governor, statuses} = await office(t)
   const deputy = (await called('นายรอง รักงาน', ['deputy-governor'])).client
   const readers = [governor, deputy, chief]
@@ -101,7 +101,7 @@ test('until the people concerned are recorded, a matter is hidden from those who
   t.deepEqual(await statuses(plea.address, governor, chief), [200, 404])
 })
 
-test('a matter whose people concerned are not yet recorded is not shown as concerning no one, and triage requires an answer', async (t) => {
+test('a petition is not shown as being about nobody before staff have recorded whom it is about, and triage requires that information', async (t) => {
   const {enter, post, take, errors, officer} = await office(t)
   const open = await enter()
   const answered = await enter({named: ['nobody']})
@@ -120,7 +120,7 @@ test('a matter whose people concerned are not yet recorded is not shown as conce
 test('a matter submitted through /tell is visible only to the centre until triage', async (t) => {
   const {send, take, rowOf, officer, chief, governor, statuses} = await office(t)
   const matter = await send()
-  // The upgrade identifies existing public submissions by this name.
+  // The upgrade recognises petitions from the public page by this value of `recordedByName`, which means "petitioner".
   t.is((await rowOf(matter.id)).recordedByName, 'ผู้ร้อง')
   t.deepEqual(await statuses(matter.address, officer, chief, governor), [200, 404, 404])
   t.false((await governor.get('/damrongtham/matters')).text.includes(matter.id))
@@ -132,7 +132,7 @@ test('a matter submitted through /tell is visible only to the centre until triag
   t.deepEqual(await statuses(matter.address, governor), [404])
 })
 
-test('an exclusion can be added later, and lifting it requires a reason', async (t) => {
+test('a person can be barred from reading a petition after it was registered, and lifting the bar requires a reason', async (t) => {
   const {deps, enter, post, take, errors, officer, chief, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   t.deepEqual(await statuses(matter.address, chief), [200])
@@ -147,7 +147,7 @@ test('an exclusion can be added later, and lifting it requires a reason', async 
   t.deepEqual(await deps.db.selectFrom('matterBar').selectAll().execute(), [])
 })
 
-test('the matter that takes the lead after a withdrawal is hidden from the same people', async (t) => {
+test('when the main petition of a merged group is withdrawn, the petition that replaces it is hidden from the same people', async (t) => {
   const {enter, head, officer, governor, statuses} = await office(t)
   const lead = await enter({named: ['governor']})
   const heir = await enter({named: ['nobody']})
@@ -158,7 +158,7 @@ test('the matter that takes the lead after a withdrawal is hidden from the same 
   t.deepEqual(await statuses(heir.address, governor, officer), [404, 200])
 })
 
-test('merging applies one matter’s exclusions to the whole group, and the leading matter keeps them after separation', async (t) => {
+test('people barred from one petition are barred from all petitions merged with it, and stay barred from the main petition after a split', async (t) => {
   const {enter, take, governor, statuses} = await office(t)
   const seen = (...all: {address: string}[]) => Promise.all(all.map(({address}) => statuses(address, governor)))
   const lead = await enter()
@@ -171,7 +171,7 @@ test('merging applies one matter’s exclusions to the whole group, and the lead
   t.deepEqual(await seen(await enter({about: '2/2570'})), [[404]])
 })
 
-test('a merged matter keeps its exclusions when it is withdrawn, or separated after its petitioner was notified', async (t) => {
+test('a merged petition stays hidden from the same people if it is withdrawn, or split off after its petitioner was notified', async (t) => {
   const {enter, take, head, officer, governor, statuses} = await office(t)
   const lead = await enter({named: ['governor']})
   const withdrawn = await enter({named: ['nobody']})
@@ -292,7 +292,7 @@ test('a letter submitted before the governor was excluded is returned, and can b
   t.is(await sign(chief, link), 303)
 })
 
-test('the deputy who is not concerned signs the letter, and no letter can be submitted if all signers are concerned', async (t) => {
+test('a referral letter is signed by a deputy governor whom the petition is not about, and cannot be submitted if it is about every signer', async (t) => {
   const {enter, take, called, propose, sign, officer, governor} = await office(t)
   const one = (await called('นายหนึ่ง รักงาน', ['deputy-governor'])).client
   const two = (await called('นายสอง รักงาน', ['deputy-governor'])).client

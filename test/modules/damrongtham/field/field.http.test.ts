@@ -161,7 +161,7 @@ for (const form of ['concern', 'handover'])
     t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   })
 
-test('a member is recused if a matter is found to concern them after it was proposed to the committee', async (t) => {
+test('a committee member is recused if a petition already proposed to the committee turns out to be about that member', async (t) => {
   for (const isPlaced of [false, true]) {
     const {deps, officer, place, address: path, province, seats} = await offered(t)
     const officialId = await insertTestOfficial(deps, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
@@ -237,7 +237,7 @@ test('a secretary cannot add a matter to the agenda if it concerns another posit
   t.false(await mayPlace())
 })
 
-test('a secretary who later takes up an excluded position can read neither the item nor its resolution', async (t) => {
+test('a secretary who later takes up a position that is barred from a petition can read neither its agenda item nor the resolution', async (t) => {
   const {deps, officer, secretary, seats, meeting, place, address: path, province} = await offered(t)
   const item = await place()
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})

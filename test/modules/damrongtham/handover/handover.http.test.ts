@@ -36,7 +36,7 @@ async function bothGroups(t: ExecutionContext) {
   return {...hr, ...(await setUpPetitionPortals(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
 }
 
-test('a handed-over matter becomes a docket, and the centre keeps only its number, date and notification date', async (t) => {
+test('a petition handed over to HR becomes a complaint case, and the centre keeps only its number, date and notification date', async (t) => {
   const {deps, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
   const one = await send(accusation)
   const again = await send(accusation)
@@ -104,7 +104,7 @@ test('the date on which HR notified the petitioner is copied to the matter, and 
   t.is(await toldOn(), null)
 })
 
-test('HR sends a matter back under its number and code, and it can be handed over again', async (t) => {
+test('a petition that HR returns to the centre keeps its number and tracking code, and can be handed over again', async (t) => {
   const {send, take, follow, write, matters, names} = await bothGroups(t)
   const one = await send(accusation)
   await take(one, 'handover', handing)
@@ -120,7 +120,7 @@ test('HR sends a matter back under its number and code, and it can be handed ove
   t.is((await follow(one.code, '/report')).progress, 'received')
 })
 
-test('a docket becomes a matter, without its accused and witnesses, once its referral to the centre is signed', async (t) => {
+test('once HR’s referral of a complaint to the centre is signed, the complaint becomes a petition that omits the accused and the witnesses', async (t) => {
   const {docket, matters, clerk} = await bothGroups(t)
   const one = await docket({witnesses: 'นายพยาน เห็นจริง', against: 'เจ้าหน้าที่การเงิน'})
   await one.take('screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
@@ -133,7 +133,7 @@ test('a docket becomes a matter, without its accused and witnesses, once its ref
   t.notRegex(text, new RegExp(`เห็นจริง|จำเลย|การเงิน|${one.reference}`))
 })
 
-test('a referral to the centre omits the name if the complainant wants secrecy, and the text if it concerns someone who can read matters', async (t) => {
+test('a complaint that HR refers to the centre omits a secret complainant’s name, and omits its text if it is about someone who can read petitions', async (t) => {
   const {nobody, write, matters, names, follow} = await bothGroups(t)
   const codes = []
   for (const more of [{}, {what: 'สอง', wantsSecrecy: true}, {what: 'สาม', named: ['governor']}]) {
@@ -193,7 +193,7 @@ test('the 15-day reply deadline does not restart when HR refers a complaint to t
   t.deepEqual(await answerBy(deps, 'centre-matter'), [{dueOn}])
 })
 
-test('exclusions carry over when a matter becomes a docket or a docket becomes a matter', async (t) => {
+test('people barred from reading a case stay barred when it moves from the centre to HR or from HR to the centre', async (t) => {
   const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, deps} = await bothGroups(t)
   await colleague('รอง รักงาน', ['deputy-governor'])
   const one = await send(accusation)
@@ -209,7 +209,7 @@ test('exclusions carry over when a matter becomes a docket or a docket becomes a
   t.deepEqual([(await governor.get(path)).status, (await chief.get(path)).status], [404, 200])
 })
 
-test('a matter is hidden from a relative of the accused, as a docket is', async (t) => {
+test('a petition at the centre is hidden from relatives of the accused, just as a complaint case at HR is', async (t) => {
   const {send, take, head, chief, governor, accused} = await bothGroups(t)
   const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
   await head.post(`/personnel/officials/${chief.officialId}/entries/family`, entry)

@@ -37,7 +37,7 @@ test('the petitioner of a merged matter sees no earlier notifications, and no ot
   t.deepEqual(await read(b), his)
 })
 
-test('a result can be notified only from the leading matter, and only to all petitioners', async (t) => {
+test('the result of merged petitions can be announced only from the main petition, and must go to all petitioners', async (t) => {
   const {a, b, join, post} = await neighbours(t)
   await join()
   const result = {...progress('ซ่อมแล้ว'), what: 'result'}
@@ -72,7 +72,7 @@ test('each petitioner gives their own feedback, and is asked again after a reope
   t.is((await answer(b, 'yes')).status, 200)
 })
 
-test('a merged petitioner’s additions appear on the leading matter, and move back when the matters are separated', async (t) => {
+test('information that a petitioner adds to a merged petition appears on the main petition, and moves back if the petitions are split', async (t) => {
   const {a, b, join, take, officer} = await neighbours(t)
   await join()
   await b.visitor.postJson('/tell/follow/words', {reference: b.reference, words: 'ข้าวตายสามไร่'})
@@ -97,7 +97,7 @@ test('a withdrawal by a merged petitioner closes only their own matter', async (
   t.like(await follow(a.code), {progress: 'ours'})
 })
 
-test('when the leading petitioner withdraws, the next matter takes the lead and the referral continues', async (t) => {
+test('when the main petition of a merged group is withdrawn, the next petition replaces it and the referral to the agency continues', async (t) => {
   const {a, b, join, send, take, follow, rowOf, head, officer, district, linkAt} = await neighbours(t)
   const again = await send(kham)
   const c = await send({...bun, name: 'นายสาม ที่สาม'})
@@ -126,7 +126,7 @@ test('nothing can be merged into a matter that is closed or whose result has bee
   t.notRegex((await head.get(a.address)).text, /\/joining/)
 })
 
-test('merging an urgent matter makes the leading matter urgent', async (t) => {
+test('merging an urgent petition into another petition makes that petition urgent too', async (t) => {
   const {a, take, matter, rowOf} = await neighbours(t)
   await take(a, 'joining', {ids: [(await matter({urgent: 1})).id]})
   t.is((await rowOf(a.id)).urgent, 1)

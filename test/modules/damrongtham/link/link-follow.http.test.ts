@@ -43,7 +43,7 @@ test('an unacknowledged referral counts as received after 7 days, and only a rec
   t.regex((await officer.get('/damrongtham/links')).text, /เกินกำหนด/)
 })
 
-test('a silent agency is reminded on 10 and 25 February and 4 March, each time once', async (t) => {
+test('an agency that does not answer a referral gets exactly one reminder on each of the three scheduled dates', async (t) => {
   const {contact, on, night, sorted} = await linkOffice(t)
   on('2027-01-11')
   const link = await (await sorted()).sent()
@@ -56,7 +56,7 @@ test('a silent agency is reminded on 10 and 25 February and 4 March, each time o
   t.is((await contact.get(`${link.address}/reminders/4`)).status, 404)
 })
 
-test('reminders missed while the server was down are issued afterwards, and a progress report restarts the count', async (t) => {
+test('reminders missed while the server was down are issued afterwards, and an agency’s progress report restarts the reminder schedule', async (t) => {
   const {contact, night, sorted} = await linkOffice(t)
   const link = await (await sorted()).sent()
   const answered = await (await sorted()).sent()
@@ -100,7 +100,7 @@ test('an agency that returns a referral can name the right agency, and the centr
   t.is((await contact.get(next.address)).status, 404)
 })
 
-test('a matter referred to two agencies counts as checked only once both referrals are accepted or ended', async (t) => {
+test('a petition referred to two agencies gets the status "checked" only when each referral has an accepted answer or has been ended', async (t) => {
   const {officer, district, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const one = await matter.sent()
@@ -132,7 +132,7 @@ test('withdrawing a matter ends its signed and unsigned referrals, and reopening
   t.is((await matter.stands())[0], 'ours')
 })
 
-test('a merged matter’s referrals move to the leading matter, and a duplicate referral to one agency is ended', async (t) => {
+test('merging a petition moves its referrals to the main petition, and ends a referral that would go to the same agency twice', async (t) => {
   const {district, land, sorted} = await linkOffice(t)
   const leading = await sorted()
   const joined = await sorted()
@@ -152,7 +152,7 @@ test('a merged matter’s referrals move to the leading matter, and a duplicate 
   )
 })
 
-test('nothing of a letter shows once its matter is handed over to HR', async (t) => {
+test('a referral letter’s content is hidden everywhere once its petition is handed over to HR', async (t) => {
   const {deps, officer, head, chief, governor, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.sent()

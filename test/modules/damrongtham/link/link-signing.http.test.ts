@@ -23,7 +23,7 @@ async function signedByPen(t: ExecutionContext, fields: Record<string, string> =
   return {...office, matter, link}
 }
 
-test('the printed memorandum names subject and addressee until a handover, and has the draft code at its foot', async (t) => {
+test('a referral’s printed memorandum has the draft’s code in its footer, and shows the subject and addressee until the petition is handed over to HR', async (t) => {
   const {sorted, chief} = await linkOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.proposed()
@@ -39,7 +39,7 @@ test('the printed memorandum names subject and addressee until a handover, and h
   t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
 })
 
-test('an earlier request keeps the draft code in its text, and a changed letter cannot be signed', async (t) => {
+test('an approval request from an earlier release keeps the draft’s code in its body, and a letter changed since submission cannot be signed', async (t) => {
   const {deps, sorted, chief} = await linkOffice(t)
   const link = await (await sorted()).proposed()
   const earlier = await linkApprovalKind.draw(deps.db, link.id, {letterWording: ''})
@@ -119,7 +119,7 @@ test('the scan on an approval request opens only for the officer who has reveale
   t.deepEqual(await opens(), [404, 404, 404])
 })
 
-test('the signer’s changes are readable only after revealing the petitioner, and survive a correction', async (t) => {
+test('a note of the signer’s handwritten changes is readable only by a user who has unlocked the petitioner’s identity, and survives a correction', async (t) => {
   const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
   const print = `${link.address}/print`
   const form = await letterRewordingSteps(t, officer, governor).linkOn(print, '/originals/')

@@ -139,7 +139,7 @@ test('the informant is named only to the agency and only with consent, and is no
   t.notRegex(JSON.stringify(stored), /บัวลา|081-000/)
 })
 
-test('without consent only the head names the informant, with a reason, and never a secret one', async (t) => {
+test('without consent, only the head of the centre can disclose an informant’s name to an agency, with a reason, and never for a secret informant', async (t) => {
   const {head, officer, contact, sorted} = await linkOffice(t)
   const needed = {needed: 'ต้องรังวัดที่ดินของผู้ร้อง'}
   const one = await sorted()
@@ -158,7 +158,7 @@ test('without consent only the head names the informant, with a reason, and neve
   t.is((await kept.send(head, 'disclosed', labels)).status, 409)
 })
 
-test('a referral to any of the seven exempt bodies is worded as a request, and to others as an order', async (t) => {
+test('a referral is worded as a request to the seven bodies outside the governor’s authority, and as an order to all others', async (t) => {
   const {officer, sorted} = await linkOffice(t)
   const matter = await sorted()
   const exempt = [

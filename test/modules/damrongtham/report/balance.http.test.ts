@@ -32,7 +32,7 @@ async function setUpCentre(t: ExecutionContext) {
   }
 }
 
-test('an answer, its correction and its return to the agency count on their actual dates', async (t) => {
+test('monthly reports place an agency’s answer, its correction and its rejection in the months when they happened, not when they were entered', async (t) => {
   const {deps, on, receive, act, read} = await setUpCentre(t)
   const reported = () =>
     Promise.all(['2027-01', '2027-02', '2027-03'].map(async (month) => (await read(month)).counts.total.reported))
@@ -50,7 +50,7 @@ test('an answer, its correction and its return to the agency count on their actu
   t.deepEqual(await reported(), [0, 0, 0])
 })
 
-test('a consumer’s agreement and its breach count on their actual dates', async (t) => {
+test('monthly reports place a consumer settlement and its breach in the months when they happened, not when they were entered', async (t) => {
   const {on, take, head} = await consumerDispute(t, 'agreed')
   on('2027-03-05')
   await take('agreement', {settledOn: '2027-01-07', terms: 'คืนเงิน'})
@@ -71,7 +71,7 @@ test('a mediation invitation and a further referral are stored with their actual
   t.is((await further.row()).readyOn, '2027-01-20')
 })
 
-test('a corrected topic applies to the whole period that the wrong topic covered', async (t) => {
+test('a corrected topic replaces the wrong topic in reports from the date on which the wrong topic was assigned', async (t) => {
   const {receive, act, read} = await setUpCentre(t)
   const matter = await receive()
   await act(matter, 'sorting', {...triage, sortedOn: '2026-10-02'})
@@ -97,7 +97,7 @@ test('a reminder issued after the date of an answer that was recorded late does 
   t.deepEqual(await listReminders(), [])
 })
 
-test('advice at triage closes the matter and counts as notifying the petitioner on its actual date', async (t) => {
+test('giving advice at triage closes the petition, and is reported as notifying the petitioner on the date of the advice', async (t) => {
   const {deps, matter, act, read} = await setUpCentre(t)
   const advice = {...triage, end: 'advised', words: 'แนะนำแล้ว', way: 'phone', sortedOn: '2026-09-02'}
   await act(await matter({receivedOn: '2026-09-01'}), 'sorting', advice)
@@ -105,7 +105,7 @@ test('advice at triage closes the matter and counts as notifying the petitioner 
   t.deepEqual(await deps.db.selectFrom('matter').select('toldOn').execute(), [{toldOn: '2026-09-02'}])
 })
 
-test('merged and handed-over matters are carried over and then reported as leaving, the latter without a topic', async (t) => {
+test('petitions that are merged or handed over to HR stay in the opening balance and are reported as outgoing, without a topic if handed over', async (t) => {
   const {deps, head, sorted, receive, act, send, read} = await setUpCentre(t)
   const [leading, joined] = [await receive(), await receive()]
   const secret = await sorted({receivedOn: '2026-09-01', topic: 'ป่าไม้', nature: 'relief'})
@@ -121,7 +121,7 @@ test('merged and handed-over matters are carried over and then reported as leavi
   t.regex((await head.get(reportPath('2026-10', '/letter'))).text, /ยกมา 3 เรื่อง.*จำหน่ายออก 2 เรื่อง.*คงเหลือยกไป 1 เรื่อง/)
 })
 
-test('a closing whose date is corrected counts in one month only', async (t) => {
+test('a petition whose closing date is corrected is reported as closed in only one month', async (t) => {
   const {receive, act, read} = await setUpCentre(t)
   const matter = await receive()
   await act(matter, 'closing', {outcome: 'withdrawn', closedOn: '2026-09-28'})
@@ -178,7 +178,7 @@ test('an opening balance that differs from the last reported closing balance get
   t.is((await read('2026-11')).openingDifference, null)
 })
 
-test('the opening balance is compared across an unsent month, and with a report on paper', async (t) => {
+test('a report’s opening balance is compared with the last report sent, even if a month was skipped or that report was made on paper', async (t) => {
   const {head, matter, receive, send, read} = await setUpCentre(t)
   await receive()
   await send('2026-09')
@@ -243,7 +243,7 @@ test('for random actions recorded late, opening balance + in − out = closing b
 })
 
 for (const corrected of ['month=2026-09', 'year=2569'])
-  test(`a year is compared with a year and a month with a month, after correcting only ${corrected}`, async (t) => {
+  test(`opening balances are compared only between reports of the same kind, annual or monthly, after correcting only ${corrected}`, async (t) => {
     const {head, on, receive, act, read} = await setUpCentre(t)
     const send = (query: string, letterNumber: string) =>
       submitAndConfirm(t, head, `/damrongtham/reports/sending?${query}`, {letterNumber})

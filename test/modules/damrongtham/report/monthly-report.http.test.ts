@@ -9,7 +9,7 @@ const paper = (month: string) => `/damrongtham/reports/from-paper?month=${month}
 const sending = (month: string) => `/damrongtham/reports/sending?month=${month}`
 const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 
-test('a report is due for every month since the records start date, whether it is numbered in Mukda or on paper', async (t) => {
+test('a report is required for every month since record keeping began, and can be either issued in Mukda or recorded as sent on paper', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
   await setRecordsBeginDate(deps, 'records.centre', '2026-10-15')
@@ -24,7 +24,8 @@ test('a report is due for every month since the records start date, whether it i
   await postAcceptedForm(t, officer, paper('2026-11'), {...sent, sentOn: '10/12/2569'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-02-11'), ['met', 'met', 'breached', 'breached', 'due'])
 
-  // Simulates reports that were numbered before the rule existed.
+  // Simulates reports that were issued before the compliance rule on monthly reports existed. Such reports have no
+  // `firstSentOn`.
   await deps.db.updateTable('centreReport').set({firstSentOn: null}).execute()
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-01-15'), ['met', 'met', 'due'])
 })

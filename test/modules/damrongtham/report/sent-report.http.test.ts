@@ -69,7 +69,7 @@ test('a month before the first matter has unknown figures and cannot be reported
   t.is((await officer.postJson(november('/sending'), {})).status, 409)
 })
 
-test('a corrected report requires a difference and a reason, gets new document numbers, and keeps the first version', async (t) => {
+test('a sent report can be corrected only with changed figures and a reason; the correction gets new document numbers and the original is kept', async (t) => {
   const {matter, governor, send, page} = await office(t)
   await send()
   t.is((await send({version: '1', reason: 'ส่งซ้ำ'})).status, 409)
@@ -97,7 +97,7 @@ test('only the centre can send a report, only for a completed period, and only w
   t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
 })
 
-test('the differences from a sent report reveal neither a matter nor its topic', async (t) => {
+test('the list of changes since a report was sent reveals neither a petition that was handed over to HR nor its topic', async (t) => {
   const {deps, officer, governor, first, send, page} = await office(t)
   await send()
   const before = await page()

@@ -5,7 +5,7 @@ import {readLivePageLines} from '../../../support/services/live.ts'
 
 const done = {result: 'อบรมแล้ว 84 คน', spent: '40,500.50', doneOn: '10/1/2570'}
 
-test('measures generate the anti-corruption plan page, and their results generate its report page', async (t) => {
+test('the public anti-corruption plan is generated from the recorded measures, and the public report from their results', async (t) => {
   const office = await dutyOffice(t)
   const {hr, head} = office
   t.is(await readLivePageLines(office, 'anti-corruption-plan', 2570), null)
@@ -36,7 +36,7 @@ test('all validation errors of a measure are returned at once', async (t) => {
   for (const year of ['x', '2572', '1e9']) t.is((await hr.get(`/duties/measures?year=${year}`)).status, 404)
 })
 
-test('the integrity measures page shows last year’s ITA result before the measures that address it', async (t) => {
+test('the public page shows last year’s integrity and transparency assessment (ITA) result above the measures that respond to it', async (t) => {
   const office = await dutyOffice(t)
   const send = (fields: object) =>
     office.hr.postJson('/duties/measures/result?year=2569', {

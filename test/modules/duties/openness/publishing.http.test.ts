@@ -132,7 +132,7 @@ test('publishing a link requires a screenshot, which is not made public', async 
   t.regex((await hr.get(path)).text, /ยังแสดงต่อสาธารณะ/)
 })
 
-test('the gift report counts as published until its item is withdrawn', async (t) => {
+test('compliance rules treat the gift report as published until it is withdrawn from the public disclosure page', async (t) => {
   const {hr, open, facts, withdrawal, deps, province} = await opened(t)
   await postDisclosureLink(hr, (await open.item('O20')).address)
   t.like(await facts(), {giftReportPublishedOn: '2027-01-15'})
@@ -141,7 +141,7 @@ test('the gift report counts as published until its item is withdrawn', async (t
   t.deepEqual(Object.values(await opennessFacts(deps.db, province, 2569)), [null, null, null])
 })
 
-quick(test)("the assessor's score is explained and made final, and the public sees none of it", async (t) => {
+quick(test)('the office can record an assessor’s score, its own explanation and the final score, none of which is public', async (t) => {
   const {hr, nobody, open} = await opened(t)
   await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
   const score = async (code: string, fields: object) =>

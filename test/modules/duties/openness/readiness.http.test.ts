@@ -70,7 +70,7 @@ test('statistics of two complaints cannot be published, and four complaints are 
   t.notRegex(JSON.stringify(blocks), /\*/)
 })
 
-test('an edition that an earlier release published without figures is flagged on its item and its year', async (t) => {
+test('statistics that an earlier release published without figures cause a warning on the checklist item’s page and the year’s page', async (t) => {
   const {deps, hr, list, year} = await dutyOffice(t)
   list('openness', 2570, [{code: 'O18', title: 'สถิติ', due: '04-30', page: 'complaint-statistics', yearsBack: 1}])
   await setRecordsBeginDate(deps, 'records.complaints', '2025-10-01')
@@ -86,11 +86,11 @@ test('an edition that an earlier release published without figures is flagged on
   t.deepEqual(await readFlags(totals('4')), [false, false])
   t.deepEqual(await readFlags(totals('*')), [true, true])
   t.deepEqual(await readFlags(totals('ไม่มี'), 2568), [true, true])
-  // Earlier releases stored this wording. It does not follow the current message.
+  // This text is hard-coded because earlier releases stored exactly this wording, even if the current message changes.
   t.deepEqual(await readFlags({text: 'สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'}), [true, true])
 })
 
-test('the staff balance explains an opening figure that differs from the published report', async (t) => {
+test('the HR report explains an opening headcount that differs from the closing headcount in last year’s published report', async (t) => {
   const {deps, province, hr, list, year} = await dutyOffice(t)
   const item = {due: '04-30', page: 'hr-report'}
   list('openness', 2570, [

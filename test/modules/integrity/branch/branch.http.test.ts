@@ -24,7 +24,10 @@ const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1',
 const serious = {grounds: 'serious', corruption: false} as const
 const away = {...provincialPostInput, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
 
-/** Describes the first accused's case: its legal basis, followed by the names of the predicates that are true. */
+/**
+ * Summarises the case of the first accused as a string for assertions: the legal basis, then the name of each check
+ * that returns true. An example is "pacc awaitsDecision".
+ */
 async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
   const dossier = await bySystem((tx) => lockDocket(tx, id))
   const whose = {...dossier, who: dossier.accused[0] ?? null}
@@ -34,7 +37,7 @@ async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> 
   return [determineProceedingsBasis(whose), ...holding.map(({name}) => name)].join(' ')
 }
 
-test('an NACC or PACC finding needs neither screening nor inquiry, and a finding of unusual wealth needs no resolution', async (t) => {
+test('a finding by an anti-corruption commission skips screening and inquiry, and a finding of unusual wealth also skips the committee’s resolution', async (t) => {
   const office = await screeningOffice(t)
   for (const [finder, offence, holds] of [
     ['nacc', 'corruption', 'nacc isSerious isCorruption needsResolution awaitsDecision'],
@@ -49,7 +52,7 @@ test('an NACC or PACC finding needs neither screening nor inquiry, and a finding
   }
 })
 
-test('screening a docket does not reset the status of an accused against whom a finding was received', async (t) => {
+test('screening a complaint does not reset the status of an accused whom an anti-corruption commission has already found at fault', async (t) => {
   const {docket, accused, colleague} = await screeningOffice(t)
   const {take, page, accusedIds} = await docket({channel: 'nacc'}, [accused, await colleague('ร่วม ด้วยกัน')])
   await take('finding-received', finding, undefined, accusedIds[0])
@@ -82,7 +85,7 @@ test('a review of a finding must be requested within thirty days, and no decisio
   }
 })
 
-test('an absence is a manifest offence from its sixteenth day, if the official never returned', async (t) => {
+test('an absence can be treated as a manifest offence, which needs no inquiry, from its sixteenth day if the official never returned', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
@@ -98,7 +101,7 @@ test('an absence is a manifest offence from its sixteenth day, if the official n
   t.is(await basisIn(office, one), 'manifest isSerious needsResolution awaitsDecision')
 })
 
-test('only a confession can make a minor offence manifest', async (t) => {
+test('a minor offence can be treated as manifest, so that it needs no inquiry, only if the accused confesses', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})

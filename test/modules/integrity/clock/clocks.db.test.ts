@@ -100,14 +100,15 @@ function judged(story: CaseScenario, id: string) {
   return evaluateByClosures(rule, listRulePeriods(rule, []), {asOf, calendar, facts: read.facts})
 }
 
-test('a rule is breached if one of its deadlines was missed, and is otherwise due on the date of a running deadline', async (t) => {
+test('a compliance rule is breached if any of its deadlines was missed, and otherwise takes its due date from a pending deadline', async (t) => {
   const law = await shippedLaw(t)
   const seen = new Set<string>()
   fc.assert(
     fc.property(stories, (story) => {
       const all = timed(story, law)
       for (const [id, names] of Object.entries(clocksOfRule)) {
-        // No rule checks a person's own deadline, such as an appeal, until that right is exercised.
+        // Some deadlines bind the official rather than the office, such as the time to appeal. Compliance rules check
+        // those deadlines only after the official has acted.
         const clocks = all.filter(({name, whose, metOn}) => names.includes(name) && (whose !== 'person' || metOn))
         const {outcome, dueOn} = judged(story, id)
         if (outcome === 'undecided' && clocks.some(({holiday}) => holiday === 'unknown')) continue

@@ -94,7 +94,7 @@ test('an inquiry’s deadlines do not move when they fall on a Saturday or a hol
   t.is(await clock('reportDelay'), undefined)
 })
 
-test('the time to object runs from deemed service, and the time to decide the objection lapses on day 16', async (t) => {
+test('the time to object to an inquiry member starts when the posted order is deemed received, and the time to decide the objection ends after 15 days', async (t) => {
   const {taken, setDay, listed, head} = await office(t)
   const {clock, inquired, put, him} = await taken()
   setDay('2027-04-06')
@@ -133,7 +133,7 @@ test('the time to answer a charge served by post runs from the date of deemed se
   t.like(await clock('answerCharge'), {from: '2027-01-01', lastDay: '2027-01-18', holiday: 'rolls', source: null})
 })
 
-test('a finding of the NACC is acted on in 30 days, one of unusual wealth in 60', async (t) => {
+test('the deadline to act on an anti-corruption commission’s finding is 30 days, or 60 days for a finding of unusual wealth', async (t) => {
   const {taken, setDay} = await office(t)
   setDay('2027-06-15')
   for (const [finder, lastDay] of [
@@ -146,7 +146,7 @@ test('a finding of the NACC is acted on in 30 days, one of unusual wealth in 60'
   }
 })
 
-test('an official’s deadline moves past Songkran, but the office’s deadline of the same length does not', async (t) => {
+test('an accused official’s deadline that falls on the Songkran holiday moves to the next working day, but the office’s deadline does not', async (t) => {
   const {taken, setDay, head} = await office(t)
   const {clock, put, him, address: path} = await taken()
   setDay('2027-04-16')
@@ -256,7 +256,7 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
 })
 
-test('an office-defined time limit applies from its start date, and neither it nor a practice is shown as law', async (t) => {
+test('a time limit set by the office applies from its start date, and only limits that come from the law are labelled as legal', async (t) => {
   const {head} = await docketOffice(t)
   const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
   t.is((await head.post(path, {value: '10', reason: 'นโยบายของจังหวัด', version: '0'})).status, 303)

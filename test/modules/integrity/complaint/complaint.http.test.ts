@@ -71,7 +71,7 @@ test('a user who enters a complaint that concerns them is redirected to the list
   }
 })
 
-test('a matter from the Damrongtham centre has its hand-over record', async (t) => {
+test('entering a complaint that came from the Damrongtham centre creates a handover document', async (t) => {
   const {officer} = await officeWithComplaintPortal(t)
   const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
   const [{paper}] = (await officer.postJson(entry, {...byPost, ...handed})).json().steps
@@ -91,7 +91,7 @@ test('the receipt shows its code once, and the code opens the complaint’s prog
   t.is((await officer.post(`${other.receipt}?as=word`)).headers.get('content-type'), wordMediaType)
 })
 
-test('among assigned staff only the custodian can unseal the complainant, with a reason, and the head is notified each time', async (t) => {
+test('of the assigned staff, only the identity custodian can reveal who complained, must give a reason, and the head of HR is notified each time', async (t) => {
   const {officer, head, accused, deps, pass} = await officeWithComplaintPortal(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
   const path = (await officer.upload(entry, byPost, file)).location ?? ''

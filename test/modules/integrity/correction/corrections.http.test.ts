@@ -192,7 +192,7 @@ test('a revocation cannot be signed if it would revoke a step that its document 
   t.is((await sign()).status, 409)
 })
 
-test('a revoked cancellation puts the penalty in force again', async (t) => {
+test('revoking the order that cancelled a penalty puts the penalty back in force', async (t) => {
   const {minor, file, notes} = await decidingOffice(t)
   const {take, page, fromPaper} = await minor()
   await take('penalty-ordered', salaryReductionInput)
@@ -277,7 +277,7 @@ test('the accused can read neither an earlier version of the charge nor a charge
   t.is(await ownMatter(accused), undefined)
 })
 
-test('a step from an earlier release can be corrected, unless that would make a recorded waiver of defence premature', async (t) => {
+test('the date of serving a charge can be corrected in old data, unless the accused’s recorded failure to answer would then precede the deadline', async (t) => {
   const {caseOf, officer, deps} = await inquiryOffice(t)
   const {take, latest} = await caseOf('minor')
   await take('charged', {...chargeInput, onDay: '1/12/2569'})
@@ -289,7 +289,7 @@ test('a step from an earlier release can be corrected, unless that would make a 
   t.is((await postDocketCorrection(officer, path, {onDay: '2/12/2569'})).status, 200)
 })
 
-test('a complainant’s own text cannot be corrected, and their details only by the user who unsealed them', async (t) => {
+test('staff cannot edit text that a complainant wrote, and only the user who revealed the complainant’s identity can correct their details', async (t) => {
   const {docket, officer, head} = await docketOffice(t)
   const {write, address} = await docket()
   const id = await write({kind: 'added', details: {}, words: 'มีพยานอีกคน'})

@@ -48,7 +48,7 @@ test('a docket withdrawn as a mistake leaves all counts, and stays readable with
   t.deepEqual(await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is not', null).execute(), [])
 })
 
-test('a docket cannot be withdrawn if it came from the public, or has a submitted, signed or referred step', async (t) => {
+test('a case cannot be withdrawn as a mistake if it came from the public page, has a submitted or signed document, or was referred elsewhere', async (t) => {
   const {docket, head} = await docketOffice(t)
   const refuses = async ({address}: {address: string}, form = 'withdrawal') =>
     t.is((await head.post(`${address}/${form}`, {reason: docketCorrectionReason})).status, 409)
@@ -77,7 +77,7 @@ test('a grievance entered for the wrong person can be withdrawn', async (t) => {
   t.like(await page(), {state: 'withdrawn', steps: [{kind: 'entry-withdrawn'}, {state: 'done'}]})
 })
 
-test('correcting a complaint’s text and channel keeps the old text and its exclusions, and the old text can be redacted', async (t) => {
+test('correcting a complaint keeps the old text, which can be redacted, and people named in the old text stay barred from the case', async (t) => {
   const {deps, officer, chief, governor} = await docketOffice(t)
   const letter = {channel: 'letter', receivedOn: '1/12/2569', title: 'ก', category: 'duty', signed: 'no'}
   const entered = await officer.post('/integrity/complaints/new', {...letter, what: chief.name, witnesses: 'แม่ค้าหน้าวัด'})

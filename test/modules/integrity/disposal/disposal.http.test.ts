@@ -39,8 +39,8 @@ const bucketed = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-0
 type Office = Awaited<ReturnType<typeof docketOffice>>
 
 /**
- * Sets up an office that closes at midnight, because a complaint sent after office hours would be received, and so
- * closed, on a later date.
+ * Sets up an office whose office hours last until midnight, so that the tests pass at any time of day. A complaint sent
+ * after office hours would get a later receipt date, and therefore a later closing date.
  */
 async function openAllDay(t: ExecutionContext): Promise<Office> {
   const office = await docketOffice(t)
@@ -159,7 +159,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   t.is((await nobody.postJson('/report/follow', {code})).status, 422)
 })
 
-test('orders, the personnel file entry and the resolution survive destruction, with their exclusions', async (t) => {
+test('destroying a case keeps its orders, personnel file entry and committee resolution, which stay hidden from the same people', async (t) => {
   const office = await subcommitteeOffice(t)
   const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
   const {id, address: path, take, put, page, accusedIds} = await reported({title: word, what: word})
@@ -245,7 +245,7 @@ test('a docket that concerns someone who can see disposal lists or legal holds i
   t.deepEqual(await offered(), [dockets[0]?.id])
 })
 
-test('an accused’s current or future role or mandate keeps a docket off disposal lists until its end date', async (t) => {
+test('a case is left off records disposal lists while its accused has, or is due to get, a role or mandate that can see those lists', async (t) => {
   const office = await openAllDay(t)
   const {deps, head, province: unitId, colleague} = office
   const {closed, offered, hold, listed} = within(t, office)
@@ -314,7 +314,7 @@ test('a legal hold protects a docket by its reference, a merged docket’s refer
   t.deepEqual(await offered(), [])
 })
 
-test('a handed-over matter is destroyed with its docket unless it returned to the centre, and a hold on the matter protects both', async (t) => {
+test('a petition handed over to HR is destroyed with HR’s case unless it was returned to the centre, and a legal hold on the petition protects both', async (t) => {
   const office = await openAllDay(t)
   const {deps, colleague} = office
   const {write, destroyAll, hold} = within(t, office)

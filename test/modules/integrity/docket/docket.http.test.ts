@@ -25,7 +25,7 @@ test('a docket is open to the head of HR and its officer, and to the governor on
   t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
 })
 
-quick(test)('a docket bypasses a case manager whom it accuses, names or identifies by position', async (t) => {
+quick(test)('a case is assigned to another manager if the usual case manager is accused, named or identified by position in it', async (t) => {
   const {head, chief, governor, docket} = await docketOffice(t)
   const against = [
     await docket({}, [head]),

@@ -65,8 +65,8 @@ const together: Role[][] = [
 ]
 
 /**
- * Creates the users who must see nothing of a docket: people whom it concerns, each in a role that would otherwise give
- * access, and all other roles.
+ * Creates the users who must see nothing of a case. Some have a role that normally gives access, but are involved in
+ * the case. The rest cover all other roles.
  */
 async function outsidersOf(t: ExecutionContext, office: Office) {
   const {colleague, head, nobody} = office
@@ -85,8 +85,8 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
 }
 
 /**
- * Creates a letter with a sealed complainant, a complaint from the public page, a grievance, and a case that has its
- * inquiry report and a document awaiting signature.
+ * Creates four cases: a complaint by letter whose sender's identity is encrypted, a complaint from the public page, a
+ * grievance, and a disciplinary case with an inquiry report and a document awaiting signature.
  */
 async function secretDockets(
   t: ExecutionContext,
@@ -144,7 +144,7 @@ async function secretDockets(
   return {...docket, links: linksIn([(await chief.getJson(entered.location ?? '')).json(), await page(chief)])}
 }
 
-once('no concerned or unassigned user sees a trace of a docket at any URL', async (t) => {
+once('users who are involved in a case or not assigned to it see no trace of it at any URL', async (t) => {
   const office = await docketOffice(t)
   withoutReplay(office.deps)
   const {deps, bySystem, officer, accused, head, chief} = office
@@ -153,7 +153,8 @@ once('no concerned or unassigned user sees a trace of a docket at any URL', asyn
   )
   for (const name of Object.values(members)) await office.colleague(name, [], {positionTitle: 'นิติกร'})
   const outsiders = await outsidersOf(t, office)
-  // Some outsiders work on another docket against the same accused, so they can open the docket pages.
+  // Assigns an outsider to a second case against the same accused. That user can then open the case pages, which must
+  // still reveal nothing about the first case.
   const known = await office.docket({receivedOn: '2026-12-20'})
   await head.postJson(`${known.address}/duties/new`, {official: 'ผู้ hr-officer'})
   const more = [
@@ -185,7 +186,8 @@ once('no concerned or unassigned user sees a trace of a docket at any URL', asyn
   const rows = await loadRowIdsByTable(deps, earlier)
   const secrets = await secretsOf(office, rows)
   const after = await snapshotAllPages(outsiders.all, more, before)
-  // Expected exception: auditors whom the docket does not concern see how late its backdated steps were recorded.
+  // One page is allowed to change. The list of entries that were recorded late shows an uninvolved chief auditor the
+  // delay in recording each step of the case.
   const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
   t.deepEqual(
     changedPages(before, after).filter((page) => !isGapList(page)),

@@ -13,7 +13,7 @@ import {
 const reason = {reason: 'ตามบันทึกของกลุ่มงาน'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
 
-test('an accused is added from the register or from outside it, once', async (t) => {
+test('an accused can be added to a case whether or not they are in the personnel register, but cannot be added twice', async (t) => {
   const {docket, officer, accused} = await docketOffice(t)
   const {address: pagePath, page} = await docket({}, [])
   const add = (path: string, fields: object) => officer.postJson(`${pagePath}/accused/${path}`, fields)
@@ -54,7 +54,7 @@ test('a person accused by mistake can be removed, and stays excluded until the c
   t.deepEqual([lifted.location, await statusOf(head, path), await statusOf(chief, path)], ['/', 200, 404])
 })
 
-test('the exclusion of an accused cannot be lifted', async (t) => {
+test('an accused person’s ban on reading their own case cannot be lifted', async (t) => {
   const {docket, head, deps} = await docketOffice(t)
   const {address: path} = await docket()
   const {id} = await deps.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
@@ -143,7 +143,7 @@ test('correcting the subject and category requires a reason, and a stale correct
   t.like(await page(), {lead: 'เบิกจ่ายล่าช้า', steps: [{words: reason.reason, facts: [{value: 'เรียกรับเงินจากผู้รับจ้าง'}]}]})
 })
 
-test('a person whom the complainant names later is excluded, and a person whom a witness names is only flagged', async (t) => {
+test('a person whom the complainant names later loses access to the case, but a person whom a witness names only causes a warning', async (t) => {
   const {docket, head, chief, governor} = await docketOffice(t)
   const {address, page, write} = await docket()
   await write({kind: 'statement', details: {of: 'witness'}, words: `เห็น${governor.name}อยู่ด้วย`})

@@ -47,7 +47,7 @@ test('the chief auditor manages a complaint against the head of HR, and cannot r
   t.is((await head.get(`/decisions/${id}`)).status, 404)
 })
 
-test('without an alternative case manager the public page promises none, and a waiting case goes to the first one appointed', async (t) => {
+test('if nobody can handle complaints against the head of HR, the public page does not claim otherwise, and such a case waits for the first person appointed', async (t) => {
   const {deps, pass, report, nobody, head, accused, health, addAuditor} = await smallOffice(t)
   const {text} = await nobody.get('/report')
   t.deepEqual([promise.test(text), elsewhere.test(text)], [false, true])
@@ -84,7 +84,7 @@ test('an account that has never signed in does not count as an alternative case 
   t.is((await auditor.get((await report({named: 'hr-head', title: 'อีกเรื่อง'})).address)).status, 200)
 })
 
-test('appointing a further alternative case manager, or granting a role that takes over their case, raises an alert', async (t) => {
+test('appointing another backup case manager, or granting a role that takes a case away from the backup manager, raises an alert', async (t) => {
   const {deps, province, report, colleague, head, accused} = await smallOffice(t)
   const scope = {scopeKind: 'unit', scopeId: province, fromDay: '2027-01-01', toDay: null, reason: null} as const
   const grant = async ({accountId}: Colleague, role: 'chief-auditor' | 'deputy-governor') =>
@@ -102,7 +102,7 @@ test('appointing a further alternative case manager, or granting a role that tak
   t.notRegex(String(await alertTexts(head)), /เรื่องลับ|เปลี่ยนผู้ดูแล/)
 })
 
-test('a case manager cannot hide a withdrawal by excluding the last person who would see its alert', async (t) => {
+test('a case manager cannot withdraw a case unnoticed by first barring the only person who would be alerted', async (t) => {
   const {docket, head, accused, addAuditor} = await smallOffice(t)
   const auditor = await addAuditor()
   const {address} = await docket()

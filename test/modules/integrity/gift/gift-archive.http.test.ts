@@ -21,7 +21,7 @@ test('the JSON has a ruling’s date as the second line of `decider`, and the pr
   t.regex(await printedText(governor, print), /เมืองมั่น\)\s+ผู้ว่าราชการจังหวัด\s+15 มกราคม/)
 })
 
-test('a ruling on paper archives the report with number and scan, and a correction keeps that edition', async (t) => {
+test('recording a gift ruling that was signed on paper archives the report with its number and scan, and a correction keeps the archived version', async (t) => {
   const {officer, governor, accused: stranger, path, print} = await reportedGift(t)
   const ruling = {ruling: 'returned', decidedByName: governor.name, decidedOn: '15/1/2570', version: '1'}
   t.is((await officer.upload(`${path}/paper-decision`, {...ruling, letter: 'มห 0017/36'}, original)).status, 303)

@@ -80,7 +80,7 @@ test('a gift above the customary limit is reported, ordered to be returned, retu
   t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordMediaType)
 })
 
-test('the deadline to return a gift runs from the ruling, and missing it is only a departure from practice', async (t) => {
+test('the deadline to return a gift starts at the ruling, and missing it is reported as a departure from practice, not a breach of law', async (t) => {
   const {deps, official, officer, governor, report, results} = await giftOffice(t)
   const {address: path, send} = await report(official, {receivedOn: '13/1/2570'})
   await send(governor, 'decision', {ruling: 'returned'})
@@ -119,7 +119,7 @@ test('the printed report offers only the decisions that can be recorded', async 
   t.deepEqual(await offered('3,000.01'), ['ให้ส่ง', 'ให้ส่ง'])
 })
 
-test('a small gift and one from a relative may be kept; one given back at once is closed by its decision', async (t) => {
+test('a low-value gift or a gift from a relative may be kept, and the report of an already returned gift is closed as soon as it is ruled on', async (t) => {
   const {official, governor, report} = await giftOffice(t)
   for (const more of [{value1: '3,000'}, {giverIs: 'relative'}] as Record<string, string>[]) {
     const {page, send} = await report(official, more)
@@ -326,7 +326,7 @@ test('a No Gift Policy signed on paper is recorded with its date, and can be cor
   t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
 })
 
-test('a gift’s referral to the ministry can be withdrawn after its ruling, and its dates must stay in order', async (t) => {
+test('the record of sending a gift report to the ministry can be withdrawn even after the ruling, and out-of-order dates are rejected', async (t) => {
   const {deps, officer, governor, report} = await giftOffice(t)
   const {address: path, send} = await report(governor)
   await deps.db.updateTable('gift').set({reportedOn: '2027-01-05'}).execute()

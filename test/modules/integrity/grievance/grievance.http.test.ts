@@ -54,7 +54,7 @@ test('the governor decides a grievance about a lower-ranking superior, and no di
   t.regex((await officer.get(decided.steps[0].paper)).text, /จำเลย สมมุติ[\s\S]*ฟังขึ้น ให้มอบหมายงาน[\s\S]*เกรียง เมืองมั่น/)
 })
 
-test('a grievance about the governor goes to the permanent secretary, whichever option was selected', async (t) => {
+test('a grievance that names the governor goes to the permanent secretary, even if the form says that it is about a lower-ranking superior', async (t) => {
   const {file, chief, governor, officer} = await grieving(t)
   const {address: path, page, send, sign} = await file({superior: 'เกรียง เมืองมั่น'})
   const {next} = await page()

@@ -32,7 +32,7 @@ test('if the committee heard the accused and found no guilt, a penalty is possib
   t.true((await possible()).includes('penalty-ordered'))
 })
 
-test('a committee that is told to inquire further meets and reports again, and its last report counts', async (t) => {
+test('an inquiry committee that is told to investigate further meets and reports again, and the new report supersedes the first', async (t) => {
   const {take, inquire, meeting, next, page, paper, opens, chair, accused, night} = await appointed(t)
   await inquire()
   await take('inquiry-reported', guilty)
@@ -49,14 +49,14 @@ test('a committee that is told to inquire further meets and reports again, and i
   t.is(items.filter(({kind}: {kind: string}) => kind === 'inquiry-reported').length, 1)
 })
 
-test('the case of an official who has left can be ended at any stage once it has lapsed', async (t) => {
+test('the case against a former official can be ended at any stage once the three-year time limit has passed', async (t) => {
   const {take, put, page, accusedIds} = await appointed(t)
   await put('accused-left', {how: 'resigned'}, '2023-01-01', accusedIds[0])
   await take('discharged', {way: 'lapsed', words: 'พ้นสามปีแล้ว'})
   t.is((await page()).state, 'discharged')
 })
 
-test('no letter that leaves the office prints the title, which the complainant may have written', async (t) => {
+test('outgoing letters omit the complaint’s title, because the complainant may have written it', async (t) => {
   const {take, inquire, paper, caseOf} = await appointed(t)
   await inquire()
   await take('inquiry-reported', guilty)

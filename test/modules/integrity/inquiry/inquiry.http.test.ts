@@ -14,7 +14,7 @@ const witness = {
 }
 const guilty = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 
-test('a sole investigator has access to the docket from the order until grounds are decided', async (t) => {
+test('a sole investigator can open a case from their appointment until it is decided whether the complaint has grounds', async (t) => {
   const {caseOf, lawyer, accused, night} = await inquiryOffice(t)
   const {send, take, put, next, opens, paper, accusedIds} = await caseOf(null)
   t.deepEqual(await next(), ['fact-finding-ordered'])
@@ -93,7 +93,7 @@ test('all errors in an inquiry committee’s composition are reported at once', 
   t.deepEqual(await refused({...order, members: junior.name, qualified: 'น้อย ใหม่มา', qualification: 'training'}), [])
 })
 
-test('the officer must confirm the chair’s rank if position types differ, and the step records this', async (t) => {
+test('if the inquiry chair and the accused have different position types, the officer must confirm that the chair is senior enough, which is recorded', async (t) => {
   const {caseOf, colleague, order} = await inquiryOffice(t)
   const {send, take, latest, accusedIds} = await caseOf()
   const director = await colleague('อำนวย การดี', [], {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
@@ -167,7 +167,7 @@ test('a charge cannot name a witness, and naming any other person requires confi
   t.deepEqual(await refused({act: 'ด่าว่านายดำ ถูกว่า', namesChecked: 'yes'}), [])
 })
 
-test('a minor case needs no committee, and the defence counts as waived only after its deadline, which moves past holidays', async (t) => {
+test('a minor case needs no committee, and the accused can be recorded as not answering only after the deadline, which is extended past holidays', async (t) => {
   const {caseOf, turnTo} = await inquiryOffice(t)
   const {send, take, next, possible, paper, page} = await caseOf('minor')
   t.deepEqual(await next(), ['charged'])
@@ -176,7 +176,8 @@ test('a minor case needs no committee, and the defence counts as waived only aft
   await take('charged', chargeInput)
   t.regex(await paper('charged'), /มาตรา 92[\s\S]*ภายใน 15 วัน[\s\S]*ผู้ว่าราชการจังหวัด/)
   t.deepEqual(listInvalidFields(await send('charge-served', {way: 'refused'})), ['witness'])
-  // The charge is deemed served on 29 March, so the fifteen days end on the first day of Songkran.
+  // A charge sent by post is treated as received on 29 March. The fifteen days to answer end on the first day of the
+  // Songkran holiday, so the deadline moves to 16 April.
   await take('charge-served', {way: 'post'})
   turnTo('2027-04-16')
   t.deepEqual(listInvalidFields(await send('heard', {answer: 'waived'})), ['answer'])
@@ -252,7 +253,7 @@ test('an extension is at most sixty days, and an inquiry that reaches 180 days p
   t.regex(await paper('delay-reported'), /180 วัน[\s\S]*1 ครั้ง รวม 60 วัน/)
 })
 
-test('a minor inquiry that finds a serious offence, and proceedings begun anew, start with a fresh committee', async (t) => {
+test('a new inquiry committee is required when a minor inquiry finds a serious offence, and when proceedings are restarted', async (t) => {
   const {caseOf, lawyer, chair, colleague} = await inquiryOffice(t)
   const {appoint, inquire, take, put, next, opens, dossier, accusedIds} = await caseOf('minor')
   await appoint()

@@ -6,7 +6,7 @@ import {calculateInquiryQuorum} from '#modules/integrity/inquiry/meeting.ts'
 import {listInquiryMembers, listSuspendedMembers} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'
 
-test('a quorum is half of the members, and also at least three for charge and opinion meetings', (t) => {
+test('an inquiry’s quorum is half of its members, and at least three for meetings that decide the charge or the final opinion', (t) => {
   const wrong = []
   for (const purpose of ['first', 'questioning', 'charge', 'opinion'] as const)
     for (let members = 3; members <= 32; members++)
@@ -17,7 +17,7 @@ test('a quorum is half of the members, and also at least three for charge and op
   t.deepEqual(wrong, [])
 })
 
-test('levels are compared only within one position type', (t) => {
+test('the ranks of an inquiry’s chair and the accused are compared only if both have the same position type', (t) => {
   const post = (name: string) => ({positionType: name.split(' ')[0] ?? null, positionLevel: name.split(' ')[1] ?? null})
   const chairs = ['วิชาการ ปฏิบัติการ', 'วิชาการ ชำนาญการ', 'วิชาการ เชี่ยวชาญ', 'ทั่วไป อาวุโส', 'วิชาการ']
   t.deepEqual(

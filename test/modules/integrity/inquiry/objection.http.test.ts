@@ -4,7 +4,10 @@ import {previewDocketCorrection} from '../../../support/integrity/docket-correct
 import {listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../../support/integrity/inquiries.ts'
 
-/** Sets up an inquiry whose order is posted on 10 March 2570 and is deemed served on the 17th. */
+/**
+ * Sets up an inquiry whose appointment order is mailed to the accused on 10 March 2570. The order is legally treated as
+ * received on 17 March.
+ */
 async function posted(t: ExecutionContext) {
   const office = await inquiryOffice(t)
   const {caseOf, order, turnTo, lawyer} = office
@@ -58,7 +61,7 @@ test('an objection is late from the eighth day, unless the accused learnt of its
   t.deepEqual(late, [[false], [true], [false]])
 })
 
-test('an undecided objection removes the member on day 16 before any job runs, and the job’s result reveals nothing', async (t) => {
+test('an inquiry member is removed if an objection is undecided after 15 days, even before the nightly job runs, and the job’s output reveals no case data', async (t) => {
   const {
     object,
     turnTo,
@@ -151,7 +154,7 @@ test('when the sole investigator is removed, the next step is to appoint another
   t.deepEqual(await opens(lawyer, chair), [false, true])
 })
 
-test('a late rejection recorded from paper does not restore the member, unless its date is corrected to be in time', async (t) => {
+test('a rejection of an objection that was signed after the deadline does not reinstate the inquiry member, unless its date is corrected to be in time', async (t) => {
   const {deps, object, turnTo, night, send, fromPaper, opens, lawyer, latest, officer} = await posted(t)
   const decision = {objection: await object('2027-03-22'), outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '220/2570'}
   const readState = async () => [

@@ -52,7 +52,7 @@ async function orderOffice(t: ExecutionContext) {
 }
 
 quick(test)(
-  'a line of the designated positions setting matches a position type, a type with its level, or a title',
+  'each line of the setting that lists positions with disclosure duties can match a position type, a type and level, or a job title',
   (t) => {
     const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
     const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
@@ -63,7 +63,7 @@ quick(test)(
   },
 )
 
-test('appointment to a designated position requires a declaration, giving up shares and a notice to the NACC', async (t) => {
+test('appointment to a position with disclosure duties requires declaring interests, giving up shares and notifying the anti-corruption commission', async (t) => {
   const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   const other = await colleague('อยู่ ที่เดิม')
@@ -103,7 +103,7 @@ test('appointment to a designated position requires a declaration, giving up sha
   }
 })
 
-test('leaving a designated position requires only the NACC notice, and a cancelled order requires nothing', async (t) => {
+test('leaving a position with disclosure duties requires only notifying the anti-corruption commission, and a cancelled order requires nothing', async (t) => {
   const {colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
   const correctsOrderId = await order({kind: 'resign'}, orderLineInput(who.officialId))
@@ -191,7 +191,7 @@ test('the chief auditor is warned of an auditor’s possible conflict of interes
   t.notRegex(text + (await chief.client.get(team)).text, /ผ้าไหม|ให้ของ/)
 })
 
-test('a position is shown as designated by the office’s own setting, and marking it as not designated suspends its duties until undone', async (t) => {
+test('the page says that a position’s disclosure duties come from the office’s setting, and exempting the position suspends them until this is undone', async (t) => {
   const {colleague, officer, order, listed} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   await order({kind: 'promote'}, orderLineInput(who.officialId, director))
@@ -218,7 +218,7 @@ test("the governor reads an official's interests, but cannot open the form that 
   t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
 })
 
-test('an HR officer cannot mark their own new position as not designated', async (t) => {
+test('an HR officer cannot exempt their own new position from disclosure duties', async (t) => {
   const {head, officer, order, listed} = await orderOffice(t)
   await order({kind: 'promote'}, orderLineInput(officer.officialId, director))
   const [{href}] = await listed()

@@ -46,7 +46,7 @@ async function inquiry(t: ExecutionContext) {
   return {...office, ...docket, other, his, hers, paper, papers, readBy}
 }
 
-test('before being served, the accused sees the same page as someone without a case', async (t) => {
+test('until a document of the case is formally delivered to the accused, the accused sees the same page as someone without a case', async (t) => {
   const {accused, colleague, readBy, put, hers} = await inquiry(t)
   await put('order-served', byHand, undefined, hers)
   const stranger = await colleague('ไม่มี เรื่อง')
@@ -91,7 +91,7 @@ test('each view by the accused is recorded in the docket’s audit trail, which 
   t.deepEqual([await views(head), await views(accused)], [2, 0])
 })
 
-test('after a password reset the accused’s documents stay locked until the account is confirmed, which is offered only after service', async (t) => {
+test('after a password reset, the accused cannot open case documents until staff confirm the account, which is offered only once a document was delivered', async (t) => {
   const {accused, officer, colleague, readBy, put, page, his} = await inquiry(t)
   const taker = await takeOverAccount(await colleague('แอด ระบบ', ['administrator']), accused)
   t.is(findDocketFormUrl(await page(), 'ownAdmission'), '')

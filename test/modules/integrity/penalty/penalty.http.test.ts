@@ -111,7 +111,7 @@ test('a salary deduction runs from its own month even if the same order ends a s
   t.regex(await paper(), /3,390 บาท ตั้งแต่เดือนที่มีคำสั่งนี้.*ในตำแหน่งเดิม ตั้งแต่วันที่ 20 ธันวาคม/)
 })
 
-test('a dismissal ends service and roles, and names the resolution', async (t) => {
+test('a dismissal order ends the official’s service and user roles, and cites the committee’s resolution', async (t) => {
   const {serious, colleague, file, deps} = await decidingOffice(t)
   const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])
   const {take, paper} = await serious('ไล่ออก', auditor)
@@ -208,7 +208,7 @@ test('signing a decision that there are no grounds also ends a suspension', asyn
   )
 })
 
-test('a suspension needs a case and a ground, and another docket neither repeats nor ends it', async (t) => {
+test('suspending an official requires a case and a legal ground, and a second case can neither suspend the official again nor end the suspension', async (t) => {
   const {minor, file} = await decidingOffice(t)
   const one = await minor()
   const other = await minor()
@@ -220,7 +220,7 @@ test('a suspension needs a case and a ground, and another docket neither repeats
   t.is((await file()).status, suspended)
 })
 
-test('if a penalty and a discharge both await signature, only the first can be signed', async (t) => {
+test('if a penalty and a decision to drop the case both await signature, signing one blocks the other', async (t) => {
   const {minor, orders} = await decidingOffice(t)
   const {send, sign} = await minor()
   await send('discharged', innocent)
@@ -229,7 +229,7 @@ test('if a penalty and a discharge both await signature, only the first can be s
   t.deepEqual(await orders(), [])
 })
 
-test('an absence case is not written to the personnel file automatically, and the docket prompts for that only after the accused is served', async (t) => {
+test('a case about absence is not noted in the personnel file automatically, and staff are prompted to note it only after the accused is formally notified', async (t) => {
   const {docket, accused, deps, file, officer} = await decidingOffice(t)
   const absent = {absentSince: '2026-09-01', absenceExcused: 0}
   await deps.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
@@ -254,7 +254,7 @@ test('a penalty after more than a year of suspension sets the date of return to 
   })
 })
 
-test('suspension and reinstatement orders name the official before the verb, and the earlier wording is not reported as outdated', async (t) => {
+test('suspension and reinstatement orders put the official’s name before the Thai verb, and orders with the old word order are not flagged as outdated', async (t) => {
   const {deps, begun} = await decidingOffice(t)
   const {send, sign, paper} = await begun('serious')
   for (const [kind, fields, sentence, earlier] of [

@@ -35,19 +35,19 @@ test('each of the thirteen position levels maps to its disciplinary authority an
     for (const rank of ranks.split(',')) t.is(told(accused(rank)), power, rank)
 })
 
-test('the governor has no power over central posts, other provinces and other kinds of staff', (t) => {
+test('the governor is not the disciplinary authority for central government posts, other provinces’ officials or staff who are not civil servants', (t) => {
   t.is(told(clerk({administration: 'central'})), 'director-general (10) department')
   t.is(told(accused('วิชาการ ชำนาญการพิเศษ', {administration: 'central'})), 'director-general (9) department')
   t.is(told(clerk({administration: 'elsewhere'})), 'other-governor (11) province')
   for (const personnelType of ['ลูกจ้างประจำ', 'พนักงานราชการ']) t.is(told(clerk({personnelType})), 'outside-act')
 })
 
-test('an unrecorded fact is reported as missing, unless the disciplinary authority does not depend on it', (t) => {
+test('missing data about the accused’s position is reported only if it is needed to determine the disciplinary authority', (t) => {
   for (const name of ['personnelType', 'positionLevel', 'administration']) t.is(told(clerk({[name]: null})), name)
   t.is(findDisciplinaryAuthority(accused('อำนวยการ สูง', {administration: null})).holder, 'permanent-secretary')
 })
 
-test('the authority that appoints a joint inquiry follows section 94', (t) => {
+test('the authority that appoints a joint inquiry into several accused is chosen according to section 94 of the Civil Service Act', (t) => {
   const interior = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง'}
   const beside = (other: ReturnType<typeof accused>) => {
     const {across, appointer} = findJointInquiryAuthority({accused: [clerk(), other]})

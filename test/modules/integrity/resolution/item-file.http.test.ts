@@ -85,7 +85,8 @@ test('members can read the case bundle from the invitation until the end of each
 })
 
 /**
- * Crawls the committee, audit trail and compliance pages as `who`, and returns the paths whose text matches `telling`.
+ * Crawls the committee, audit trail and compliance pages as the user `who`. Returns the paths of the pages that leak
+ * the case, which means that their text matches the pattern `telling`.
  */
 async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
   const ahead = new Set([
@@ -108,7 +109,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
   return found
 }
 
-test('a person excluded before or after the meeting sees no trace of the item', async (t) => {
+test('a person who is barred from a case, before or after the meeting, sees no trace of its agenda item', async (t) => {
   const {reported, meeting, members, secretary, colleague, bar, accused, seat, deps} = await office(t)
   withoutReplay(deps)
   const [chair, member, named, during] = members
@@ -163,7 +164,7 @@ test('a recused member loses access to the docket, and regains it when the recus
   t.deepEqual(await reads(), [200, 200, 200])
 })
 
-test('the secretary’s own case is put on the agenda from the docket, and the chair manages the item', async (t) => {
+test('a case against the committee’s secretary is put on the agenda from the case page, and the chair manages the agenda item', async (t) => {
   const {deps, reported, meeting, members, secretary, officer} = await office(t)
   const [chair] = members
   const docket = await reported({}, [secretary])

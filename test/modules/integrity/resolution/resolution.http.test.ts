@@ -38,7 +38,7 @@ async function inRoom(t: ExecutionContext) {
   return {...office, ...docket, held: meeting, item, correct}
 }
 
-test('a serious case becomes a secret item that names nobody, and is resolved only by its resolution', async (t) => {
+test('a serious case goes to the committee as a secret agenda item without names, and cannot be marked as resolved until the committee decides', async (t) => {
   const {reported, meeting, secretary, members, officer, accused, deps} = await subcommitteeOffice(t)
   const {send: step, take, page, reference} = await reported()
   t.deepEqual(ours(await page()), ['sent-to-committee'])

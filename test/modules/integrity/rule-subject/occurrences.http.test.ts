@@ -21,7 +21,7 @@ import {reprimandInput, suspensionInput} from '../../../support/services/discipl
 const states = async (deps: Deps, rule: string) => (await checkAndListRuleResults({deps}, rule)).map(({state}) => state)
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
 
-test('a lapsed objection stays a breach after a later objection is decided, and the results name no one', async (t) => {
+test('an objection that was not decided in time stays a breach after a later objection is decided, and the compliance results name no one', async (t) => {
   const {deps, record, reference, night} = await paperCase(t, [...inquiry, objectionCaseStep])
   await night()
   await record([objectionCaseStep, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
@@ -39,14 +39,14 @@ test('the accused’s death cancels a duty that was not yet overdue, and keeps a
   t.deepEqual(await states(deps, 'civil-service/inquiry-committee-composition'), ['met'])
 })
 
-test('a new committee erases neither a missed meeting nor a late notice', async (t) => {
+test('appointing a new inquiry committee keeps the breaches for the first committee’s missed meeting and late notice', async (t) => {
   const {deps, record} = await paperCase(t, inquiry)
   await record([['nacc-told'], ...inquiryAppointmentSteps], '2027-01-10')
   t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past', 'due'])
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['late'])
 })
 
-test('new proceedings keep the late result of the first proceedings, which links to its correction form', async (t) => {
+test('restarting disciplinary proceedings keeps the breach for the original late penalty, which links to the form that corrects that penalty', async (t) => {
   const {deps, record, owner, page} = await paperCase(t, [...minorGroundsSteps, confessionCaseStep])
   await record([['penalty-ordered', reprimandInput]], '2026-12-18')
   const {correct} = (await page()).steps[0]
@@ -63,7 +63,7 @@ test('an overlong suspension stays a breach after the official retires', async (
   t.deepEqual(await states(deps, 'civil-service/suspension-over-a-year'), ['past'])
 })
 
-test('letters that were forgotten stay open after the case is closed, and can be recorded late', async (t) => {
+test('required letters that were never sent remain outstanding after the case is closed, and can be recorded late', async (t) => {
   const extension: CaseStep = ['extended', {days: '60'}]
   const {deps, record} = await paperCase(t, [...inquiry, ...hearingCaseSteps(), extension, extension])
   setToday(deps, '2027-05-10')
@@ -103,7 +103,7 @@ test('the fact-finding deadline runs from the entered date on which the complain
   t.like(await checkAndListRuleResults({deps}, 'civil-service/fact-finding-time'), [{dueOn: '2026-11-19'}])
 })
 
-test('a result shows its link only to users who may take the step, and links to the approval request once the step is submitted', async (t) => {
+test('a compliance result links to the overdue step only for users who may take it, and links to the approval request once the step is submitted', async (t) => {
   const {deps, owner, governor, chair, accused, send} = await paperCase(t, inquiry)
   const [result] = await checkAndListRuleResults({deps}, 'anti-corruption/inquiry-notified')
   const path = `/compliance/results/${result?.id}`

@@ -33,7 +33,7 @@ test('screening has five outcomes, each with its own memorandum', async (t) => {
   }
 })
 
-test('a complaint is accepted only if it is specific, and an anonymous one only with evidence or as a suspicion', async (t) => {
+test('a complaint is accepted only if it is specific, and an anonymous complaint only if it has evidence or is taken up as the office’s own suspicion', async (t) => {
   const {docket} = await screeningOffice(t)
   const bare = await docket({anonymous: 1})
   const named = await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})

@@ -89,7 +89,7 @@ test('a year’s statistics match an independent count', async (t) => {
     t.is((await head.get(`${at}?${query}`)).status, 200, query)
 })
 
-test('a user’s statistics do not change when a docket hidden from them is added', async (t) => {
+test('the complaint statistics that a user sees do not change when a case that is hidden from that user is added', async (t) => {
   const {head, governor, auditor, came, colleague} = await year(t)
   for (const _ of 'abcde') await came('2026-03-09')
   const queries = [

@@ -1,4 +1,5 @@
-// Records every type of step (from paper if it needs a signature), corrects it through its own form, and withdraws it.
+// Records every type of step in a disciplinary case, corrects the step through its form, and withdraws it. Steps that
+// need a signature are entered as already signed on paper.
 
 import test from 'ava'
 import type {DocketStepName} from '#modules/integrity/docket/details.ts'
@@ -87,8 +88,8 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           file,
         )
         t.is(answer.status, 303, kind)
-        // An order that changed the personnel file can be corrected only while no later order depends on it, so it is
-        // corrected now.
+        // Corrects an order that changed the personnel file immediately after recording it. The correction would be
+        // rejected once a later order depends on this order.
         for (const step of (await stored()).slice(-1)) if (step.details.includes('"effect"')) await sendAgain(step)
       }
 

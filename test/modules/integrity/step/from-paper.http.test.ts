@@ -98,7 +98,7 @@ test('a decision in a case about the governor cannot be recorded from paper', as
   t.is((await fromPaper('grounds-decided', {...dated, grounds: 'none', words: 'ไม่มีมูล'})).status, 409)
 })
 
-test('an objection rejected in time on paper does not remove the member', async (t) => {
+test('an inquiry member stays on the committee if an objection was rejected on paper before the deadline but entered later', async (t) => {
   const {officer, caseOf, order, lawyer, night} = await inquiryOffice(t)
   const {fromPaper, accusedIds, take, keysOf, latest, opens, possible} = await caseOf()
   await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
@@ -164,7 +164,7 @@ test('a receipt or step dated a year ago requires confirmation', async (t) => {
   }
 })
 
-test('a case from before the oldest rule is entered and shown', async (t) => {
+test('a case that is older than every compliance rule can be entered and displayed', async (t) => {
   const {docket, order, officer} = await inquiryOffice(t)
   const {fromPaper, accusedIds, address} = await docket({receivedOn: '1977-01-03'})
   const paper = {onDay: '4/1/2520', letter: '1/2520', words: 'ตามเอกสาร'}
@@ -192,7 +192,7 @@ test('a salary reduction recorded from paper asks whether the personnel register
 })
 
 for (const outcome of ['refused', 'upheld'])
-  test(`an objection ${outcome} in time can be recorded after the nightly job has removed the member`, async (t) => {
+  test(`an objection that was ${outcome} before the deadline can be entered even after the nightly job removed the inquiry member for lack of a decision`, async (t) => {
     const {caseOf, order, lawyer, night} = await inquiryOffice(t)
     const {fromPaper, accusedIds, take, keysOf, latest, opens, page} = await caseOf()
     await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})

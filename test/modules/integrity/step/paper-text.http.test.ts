@@ -12,8 +12,8 @@ import {decidingOffice, offenceInput, suspensionInput} from '../../../support/se
 const once = onceOf(test)
 
 /**
- * Asserts that the document awaiting signature is not reported as outdated if an earlier release stored `earlier` in
- * place of `present`.
+ * Simulates a document that an earlier release submitted for signature, by replacing the wording `present` with
+ * `earlier`. Asserts that the document is not reported as outdated.
  */
 async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegExp, earlier: string) {
   const step = await deps.db
@@ -46,7 +46,7 @@ once('a memorandum names its proposer’s post and unit, and a letter has unit a
   t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
 })
 
-once('the chair signs a request for an extension, and the order on an objection omits its own deadline', async (t) => {
+once('the inquiry’s chair signs a request for more time, and an order that decides an objection does not mention the deadline for deciding it', async (t) => {
   const {deps, caseOf, lawyer} = await inquiryOffice(t)
   const {appoint, take, send, paper, keysOf, latest, sign} = await caseOf()
   await appoint()
@@ -61,7 +61,7 @@ once('the chair signs a request for an extension, and the order on an objection 
 })
 
 once(
-  'a suspension order states one criminal ground, and an API client may still send the combined value',
+  'a suspension order says either "prosecuted" or "suspected of a crime", and the API also accepts the older value that covers both',
   async (t) => {
     const {begun, colleague, officer} = await decidingOffice(t)
     for (const [cause, name, ground] of [
@@ -86,7 +86,7 @@ once(
   },
 )
 
-once('the letter to the committee states the accusation of a manifest offence, or refers to the file', async (t) => {
+once('in a case that needed no inquiry, the letter to the committee states the accusation or else refers to the case file', async (t) => {
   const {deps, caseOf, province} = await inquiryOffice(t)
   await insertTestCommittee(deps, province)
   const manifest = {ground: 'sentence', proof: 'คำพิพากษา', words: 'คดีถึงที่สุด'}
@@ -104,7 +104,7 @@ once('the letter to the committee states the accusation of a manifest offence, o
   await acceptsEarlierText(t, deps, /ที่ปรากฏตามสำนวนที่ส่งมาด้วย \(ลักษณะเรื่อง: (.*?)\)/, '$1')
 })
 
-once('a request prints the number of its memorandum, but not that of an order', async (t) => {
+once('a printed approval request shows the document number of a memorandum, but not the number of an order', async (t) => {
   const {deps, head, caseOf} = await inquiryOffice(t)
   const {take, appoint} = await caseOf(null)
   await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน', letter: 'มห 0017.5/ล 12'})

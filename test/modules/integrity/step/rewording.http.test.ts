@@ -126,7 +126,7 @@ once(
   },
 )
 
-once('a returned step that is proposed again keeps its wording', async (t) => {
+once('a case document that is returned and resubmitted keeps its edited wording', async (t) => {
   const {officer, chief, editors, sign, page, take, paper} = await proposedPenalty(t)
   await reword(officer, editors.paper, withSentence)
   await sign([chief], {outcome: 'return', returnTo: '0', words: 'ลดเหลือสองเดือน'})
@@ -136,7 +136,7 @@ once('a returned step that is proposed again keeps its wording', async (t) => {
   t.regex(await paper(), new RegExp(`2 เดือน.*${sentence}`))
 })
 
-test('a printed letter gets number, date and scan in one form, and a signed step keeps its date', async (t) => {
+test('a printed letter’s number, date and scan are entered in one form, which cannot change the date of an already signed step', async (t) => {
   const {minor, officer, governor} = await decidingOffice(t)
   const {take, page} = await minor()
   await take('told', {what: 'receipt'})

@@ -39,7 +39,7 @@ test('a wrong scan is removed from all versions of the document', async (t) => {
   for (const edition of [1, 2]) t.is((await officer.get(`${paper}?edition=${edition}&as=scan`)).status, 404)
 })
 
-test('the signer’s changes survive the settlement of a gift, but are cleared when the ruling is signed again', async (t) => {
+test('the note of a signer’s changes to a gift report is kept when the gift is returned or handed over, but cleared when the ruling is signed again', async (t) => {
   const {head, officer, governor} = await docketOffice(t)
   const gift = {what1: 'ผ้าไหม', value1: '4,000', giver: 'ร้านโขงทอง', giverIs: 'other', occasion: 'ปีใหม่'}
   const path = (await head.post('/integrity/gifts/new', {...gift, receivedOn: '1/1/2570'})).location ?? ''

@@ -24,7 +24,7 @@ async function assertUnaware(t: ExecutionContext, {client}: {client: Client}, co
   t.notRegex((await client.get('/')).text, /ตรวจเทียบการลงนาม/)
 }
 
-test('the chief auditor verifies the scan that dismisses a case against HR’s colleague, without access to the case', async (t) => {
+test('the chief auditor verifies the scanned decision to drop a case against a colleague of the HR staff, without getting access to the case', async (t) => {
   const {hr, auditor, admin, secretary, path, record, state} = await withCase(t, 'secretary')
   const sent = await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})
   const comparison = sent.location ?? ''
@@ -54,7 +54,7 @@ test('a paper decision in a case against another agency’s official takes effec
   t.like(await readOpenAlerts(auditor.client), [{href: path}])
 })
 
-test('correcting a step into the dismissal of an open case raises an alert, whatever its date', async (t) => {
+test('correcting a screening decision so that it drops an open case raises an alert, whatever its date', async (t) => {
   const {hr, auditor, governor, path, record, state} = await withCase(t, 'clerk')
   await record('screened', takenUp)
   const [{correct}] = (await readPageJson(hr, path)).steps
@@ -72,14 +72,14 @@ test('correcting a step into the dismissal of an open case raises an alert, what
   }
 })
 
-test('a dismissal dated before the case was entered takes effect without verification or alert', async (t) => {
+test('a decision to drop a case that is dated before the case was entered takes effect without verification or an alert', async (t) => {
   const {auditor, path, record, state} = await withCase(t, 'clerk')
   t.is((await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})).location, path)
   t.is(await state(), 'closed-no-accusation')
   t.deepEqual(await alertTexts(auditor.client), [])
 })
 
-test('moving the receipt to before the start of records raises an alert, and moving it forward does not', async (t) => {
+test('backdating a complaint’s receipt to before record keeping began raises an alert, and moving it to a later date does not', async (t) => {
   const {hr, auditor, path, admit} = await withCase(t, 'clerk', {receivedOn: '20/1/2570'})
   await admit(auditor)
   for (const [receivedOn, alerts] of [
@@ -93,7 +93,7 @@ test('moving the receipt to before the start of records raises an alert, and mov
   t.regex((await alertTexts(auditor.client)).join(), /แก้ไขวันที่รับเรื่อง/)
 })
 
-test('a dismissal signed on paper in its approval route requires a scan, takes effect at once and raises one alert', async (t) => {
+test('a submitted decision to drop a case that is then signed on paper requires a scan, takes effect at once and raises one alert', async (t) => {
   const {hr, auditor, chief, governor, path, state} = await withCase(t, 'clerk')
   await hr.client.post(`${path}/steps/new/screened`, dismissComplaintInput)
   const [{decision}] = (await readPageJson(hr, path)).waiting
@@ -132,7 +132,7 @@ test('the secretary verifies the dismissal of a case against the chief auditor, 
   t.deepEqual(await alertTexts(auditor.client), [])
 })
 
-test('the dismissal of a case that only names the chief auditor also needs verification, because she cannot see its alert', async (t) => {
+test('dropping a case that mentions the chief auditor needs a second person’s verification, because the chief auditor cannot be alerted', async (t) => {
   const {auditor, secretary, record} = await withCase(t, 'clerk', {what: 'รับเงินร่วมกับ นายเที่ยง ตรวจดี'})
   const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, auditor, sent.location ?? '')
@@ -178,7 +178,7 @@ test('the case manager can unseal the complainant’s contact details with a rec
   t.notRegex((await hr.client.get('/')).text, /รับทราบการเปิดผนึก/)
 })
 
-test('HR cannot avoid verification of a colleague’s case by correcting the colleague’s unit', async (t) => {
+test('HR cannot avoid a second person’s verification in a colleague’s case by editing the colleague’s personnel file to show another unit', async (t) => {
   const {hr, secretary, treasury, record} = await withCase(t, 'secretary')
   t.is(
     (await postOfficialCorrection(hr.client, secretary.officialId, {unitId: treasury, postingManner: 'correction'}))
@@ -199,7 +199,7 @@ test('an exclusion caused by linking an account to the wrong official ends when 
   }
 })
 
-test('HR cannot record herself as the chief auditor’s relative; another relative raises an alert and an exclusion that ends with the entry', async (t) => {
+test('HR staff cannot record themselves as the chief auditor’s relative; recording the accused as one raises an alert and bars the auditor until it is removed', async (t) => {
   const {deps, hr, auditor, clerk} = await withCase(t, 'clerk')
   const entries = `/personnel/officials/${auditor.officialId}/entries/family`
   const enter = ({name}: {name: string}) =>

@@ -33,7 +33,7 @@ test('any penalty that the secretary may choose is parsed back from the stored t
   t.notThrows(() => fc.assert(property, runs))
 })
 
-test('the parsed rate and months of a salary deduction are the highest that follow the penalty’s name', (t) => {
+test('if a resolution’s text has several rates or durations after the words "salary deduction", the parser returns the highest of each', (t) => {
   t.deepEqual(parseHighestCutRate('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
   const rates = fc.array(fc.tuple(fc.integer({min: 1, max: 20}), fc.integer({min: 1, max: 12})), {minLength: 1})
   const property = fc.property(rates, fc.constantFrom('', ' '), fc.boolean(), (named, gap, isSign) => {

@@ -50,7 +50,7 @@ test('the first version of a report stays unchanged after the report is reopened
   t.is(await sheet('?edition=1'), first)
 })
 
-test('a framework changed in mid-period is shown, and takes effect when both sides have signed', async (t) => {
+test('a mid-period change to the scoring framework is shown on the agreement, and applies only after both parties sign an amendment', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, clerk, governor, deps} = office
   const pagePath = await office.signed()

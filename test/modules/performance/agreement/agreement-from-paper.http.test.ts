@@ -28,7 +28,7 @@ async function drafted(t: ExecutionContext) {
   return {...office, path, record, row, mark}
 }
 
-test('an agreement recorded from paper counts from its signature date, and shows who recorded it', async (t) => {
+test('an agreement signed on paper takes effect on its signing date, and shows who entered it', async (t) => {
   const {hr, head, deps, path, record, row} = await drafted(t)
   t.is((await record({makerSignedOn: '12/10/2569'})).status, 303)
   t.like(await row(), {state: 'signed', makerSignedOn: '2026-10-12', signedOn: '2026-10-15'})
@@ -98,7 +98,7 @@ test('withdrawing a paper record first shows the consequences, and auditors stil
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })
 
-test('a signature recorded from paper can be withdrawn only through its paper record, not through the approval request', async (t) => {
+test('a signature on an agreement entered from paper is withdrawn by withdrawing that entry, not through the approval request', async (t) => {
   const {hr, deps, record} = await drafted(t)
   await record()
   const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
@@ -119,7 +119,7 @@ test('a wrong scan is replaced, with a reason', async (t) => {
   t.is((await hr.client.get(`/files/${scans[0].id}`)).status, 404)
 })
 
-test('an external party’s signature recorded from paper can be corrected only through its paper record', async (t) => {
+test('an external party’s signature on an agreement entered from paper can be corrected only by correcting that entry', async (t) => {
   const {deps, hr, path, record} = await drafted(t)
   await record()
   await deps.db.updateTable('agreement').set({framework: 'ministry'}).execute()

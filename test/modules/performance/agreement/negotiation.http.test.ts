@@ -37,7 +37,7 @@ async function cascaded(t: ExecutionContext) {
   return {...office, path, cascade, first, deviations: async () => (await readAgreementPage(hr, path)).deviations}
 }
 
-test('HR and the signer see a target that the agency lowered beside the cascaded target', async (t) => {
+test('if an agency lowers a target that the province assigned, HR and the signer see both targets side by side', async (t) => {
   const {hr, head, governor, path, first, deviations, proposed} = await cascaded(t)
   t.deepEqual(await deviations(), [])
   await postExpectingRedirect(t, head.client, (await first()).href, {...lowered, version: '1'})
@@ -51,7 +51,7 @@ test('HR and the signer see a target that the agency lowered beside the cascaded
   t.regex((await governor.client.getJson(`${await proposed(path)}/print`)).text, line)
 })
 
-test('a weight that the agency changed is shown as a deviation until HR cascades the same weight', async (t) => {
+test('an indicator weight that an agency changed is shown as differing from the assigned weight until HR assigns the same value', async (t) => {
   const {head, first, deviations, cascade} = await cascaded(t)
   await postExpectingRedirect(t, head.client, (await first()).href, {
     ...agreementIndicatorInputs[0],

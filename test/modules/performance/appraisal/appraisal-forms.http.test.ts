@@ -99,7 +99,7 @@ test('results and behaviour have equal weight for an official on probation, and 
   t.is(await deps.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
 })
 
-test('naming a unit’s appraiser updates its appraisals, and two people cannot be made to appraise each other', async (t) => {
+test('assigning an appraiser to a unit updates its appraisals, and two people cannot be made to appraise each other', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, id, official, colleague, clerk} = office
   await openRound(t, office)
@@ -117,7 +117,7 @@ test('naming a unit’s appraiser updates its appraisals, and two people cannot 
   )
   await runJobsOrFail(t, deps)
   t.is((await loadOfficialAppraisal(deps, official.id)).form.assessorId, colleague.id)
-  // The named appraiser's own appraisal goes to someone else.
+  // The colleague is now the unit's appraiser and cannot appraise themselves, so the governor appraises the colleague.
   t.is((await loadOfficialAppraisal(deps, colleague.id)).form.assessorOffice, 'governor')
   const {items} = (await hr.getJson('/appraisal/assessors')).json()
   t.is(items[0].name, 'นายมานะ อดทน')

@@ -113,7 +113,7 @@ test('the round’s announcement form shows all its errors at once and keeps the
   t.is(page.bands[0].from, '95.5')
 })
 
-test('weights of 99.99, levels over the scale and forms that are not finished are refused at their fields', async (t) => {
+test('weights that total 99.99, scores above the scale and incomplete appraisal forms are rejected with field errors', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
   const {head, official, deps} = office

@@ -132,7 +132,7 @@ test('released results appear in personnel files, and the names with top ratings
   t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
 })
 
-test('top ratings are published without percentages, but percentages sent through the API are shown and can be removed', async (t) => {
+test('the list of top-rated officials is published without pay rise percentages, but percentages sent through the API are shown and can be removed', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)

@@ -43,7 +43,7 @@ test('rolled-up sums and means are accurate to half a hundredth in any order, an
   fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
-test('fractions roll up by summing numerators and denominators, however the work is divided among agencies', (t) => {
+test('a combined ratio is the sum of the agencies’ numerators over the sum of their denominators, however the work is divided', (t) => {
   const parts = fc.record({numerator: fc.nat(1e9), denominator: fc.integer({min: 1e4, max: 1e9})})
   const property = fc.property(fc.array(parts, {minLength: 1, maxLength: 30}), (rows) => {
     const numerator = rows.reduce((sum, row) => sum + row.numerator, 0)
@@ -58,7 +58,7 @@ test('fractions roll up by summing numerators and denominators, however the work
   fc.assert(property, {seed: 2570, numRuns: 200})
 })
 
-test('no sum is offered for percentages without their fractions, missing values, yes/no indicators or oversized totals', (t) => {
+test('agencies’ results cannot be summed if they are percentages without a numerator and denominator, missing, yes/no, or too large in total', (t) => {
   const rates = [carrier(800_000, {measure: 'ร้อยละ'}), carrier(900_000, {measure: 'ร้อยละ', weight: 3000})]
   t.deepEqual(offered(percent, rates), {mean: 850_000, weighted: 875_000})
   t.deepEqual(offered(share, rates), {mean: 850_000, weighted: 875_000}, 'their parts are not known')
@@ -67,10 +67,10 @@ test('no sum is offered for percentages without their fractions, missing values,
   t.deepEqual(Object.keys(offered(cases, [carrier(9e14), carrier(9e14)])), ['mean', 'weighted'])
 })
 
-test('a mean has four decimals where the targets need them', (t) => {
+test('the mean of agencies’ results keeps four decimal places if the indicator’s targets have that precision', (t) => {
   t.is(offered({...cases, targets: '[125]'}, [carrier(120), carrier(130)]).mean, 125)
 })
 
-test('a person’s figure is not added to that of an agency', (t) => {
+test('when results are combined, an individual’s result is ignored if an agency-level result exists', (t) => {
   t.deepEqual(filterHighestLevelResults([carrier(1, {level: 'person'}), carrier(2)]), [carrier(2)])
 })

@@ -52,7 +52,7 @@ async function reportedYear(t: ExecutionContext) {
   return {...office, path, report, assess, scores, closing, propose, approve, notice}
 }
 
-test('an assessed figure is shown beside the reported figure and determines the score, and the agency’s report is unchanged', async (t) => {
+test('a result that HR assesses differently is shown beside the agency’s reported result and determines the score, without changing the agency’s report', async (t) => {
   const {hr, head, report, assess, scores} = await reportedYear(t)
   const printed = await downloadWordText(head, report)
   t.deepEqual([await assess('80', head), await assess('แปดสิบ'), await assess('80')], [403, 422, 303])
@@ -123,7 +123,7 @@ test('the signed year-end score sheet freezes the score and the result notice un
   t.regex(await notice(), /4\.60/)
 })
 
-test('the signer is warned of an unverified report, gets the notices, and cannot sign a score that has changed', async (t) => {
+test('the signer of the year-end score sheet is warned of unverified reports, sees the agencies’ result notices, and cannot sign if a score has changed', async (t) => {
   const office = await reportedYear(t)
   const request = (await office.propose()).location?.split('?')[0] ?? ''
   t.regex(await fetchPageHtml(office.governor, `${request}/print`), /ยังไม่ได้ตรวจรายงาน.*แบบแจ้งผลการประเมิน/s)
@@ -147,7 +147,7 @@ test('a year-end score sheet recorded from paper takes its actual date, and can 
   t.deepEqual(await scores(), ['4.20'])
 })
 
-test('an agency whose report was returned is on the sheet without a score', async (t) => {
+test('an agency whose report was returned for revision appears on the year-end score sheet without a score', async (t) => {
   const {hr, report, closing, step, approve, notice} = await reportedYear(t)
   await step(hr, report, 'reopening', {reason})
   t.regex(JSON.stringify((await readAgreementPage(hr, closing)).callouts), /ไม่ได้ส่งรายงาน/)
@@ -155,7 +155,7 @@ test('an agency whose report was returned is on the sheet without a score', asyn
   t.regex(await notice(), /ไม่มีคะแนนสิ้นปี/)
 })
 
-test('an amended sheet and its notices name the approval that they replace and the score that it gave', async (t) => {
+test('an amended year-end score sheet and its result notices cite the superseded approval and the previous score', async (t) => {
   const {deps, hr, head, path, closing, assess, approve} = await reportedYear(t)
   const latestSheet = async () => downloadWordText(hr, (await readAgreementPage(hr, closing)).requests[0].href)
   const notice = () => downloadWordText(head, `${path}/notice`)
@@ -172,7 +172,7 @@ test('an amended sheet and its notices name the approval that they replace and t
   t.regex(await notice(), /ครั้งที่ 2.*12 พฤศจิกายน พ.ศ. 2570 โดยคะแนนสิ้นปีคงเดิม/)
 })
 
-test('a signed score is not shown with the period of a report that was sent afterwards', async (t) => {
+test('a signed year-end score is not labelled with the reporting period of a report that was submitted after the signing', async (t) => {
   const {hr, head, path, report, step, send, approve} = await reportedYear(t)
   const sources = async () => [
     (await readAgreementPage(hr, '/agreements?year=2570')).items[0].period,

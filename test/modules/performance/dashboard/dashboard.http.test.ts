@@ -93,7 +93,7 @@ type Tile = {value: string; tone: string; note: string | null}
 const tilesFor = async (reader: Client, query = ''): Promise<Tile[]> =>
   (await reader.getJson(`/agreements/dashboard${query}`)).json().shown.tiles
 
-test('an indicator whose next report is late keeps the weak status of its last report', async (t) => {
+test('an underperforming indicator is still shown as underperforming when its next report is overdue', async (t) => {
   const {as, deps} = await house(t)
   const governor = await as({roles: ['governor']})
   t.like(await tilesFor(governor), [{tone: 'neutral'}, {value: '1'}, {value: '2', tone: 'attention'}])
@@ -127,7 +127,7 @@ test('no tile is green for results that are unreported or not yet due', async (t
   t.deepEqual(await tones(), ['attention', 'neutral', 'neutral'])
 })
 
-test('the Monday briefing lists late reports and weak indicators separately', async (t) => {
+test('the Monday briefing has one list for overdue reports and another for underperforming indicators', async (t) => {
   const {as, deps, farming} = await house(t)
   const report = {period: 3, endsOn: '2026-12-31', recordedAt: deps.clock.now(), recordedByName: '-', version: 1}
   await deps.db

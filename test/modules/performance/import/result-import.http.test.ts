@@ -56,7 +56,7 @@ test('the latest results can be imported from the workbook that the dashboard ex
   }
 })
 
-test('uploading one period’s template for another period raises a question in the preview', async (t) => {
+test('the import preview asks for confirmation if the uploaded template belongs to another reporting period', async (t) => {
   const {clerk, path, applied} = await importing(t)
   await applied(['ตัวชี้วัด,ผล', `${spending},72`])
   const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
@@ -72,7 +72,7 @@ test('uploading one period’s template for another period raises a question in 
   t.notRegex(html, /อ่าน 0 จาก 0/)
 })
 
-test('a table whose rows all name another agency raises a question', async (t) => {
+test('the import preview asks for confirmation if all rows name another agency', async (t) => {
   const {clerk, path} = await importing(t)
   const preview = (agency: string) =>
     uploadAndPreview(clerk.client, `${path}/imports/6`, ['ตัวชี้วัด,ผล,หน่วยงาน', `${spending},72,${agency}`])
@@ -116,7 +116,7 @@ test('an imported indicator name may be prefixed with a number, and a value may 
   t.regex(items[0].problems[0], /^ผลการดำเนินงาน: /)
 })
 
-test('the template takes a numerator and a denominator, and whichever figure was changed in it counts', async (t) => {
+test('a re-imported template uses whichever the user edited: the result, or its numerator and denominator', async (t) => {
   const {preview, applied, template} = await importing(t)
   const [headings = ''] = await template()
   t.regex(headings, /ตัวตั้ง,ตัวหาร,หน่วยงาน$/)

@@ -16,14 +16,14 @@ const percentage = (targets: number[], periodTargets: object | null = null) =>
 const eighty = percentage([800_000])
 const twoThirds = {numerator: 20_000, denominator: 30_000}
 
-test("a period has its own targets, or else its share of the year's targets if they are prorated", (t) => {
+test('a reporting period uses its own targets if it has any, and otherwise the annual targets, prorated if the indicator says so', (t) => {
   const prorated = percentage([10, 800_000], {prorated: true, own: {6: [1, 2]}})
   t.deepEqual(getTargetsForPeriod(prorated, 6), [1, 2])
   t.deepEqual(getTargetsForPeriod(prorated, 9), [8, 600_000])
   t.deepEqual(getTargetsForPeriod(eighty, 9), [800_000])
 })
 
-test('a fraction has two decimals, or four if any target has more than two', (t) => {
+test('a result calculated from a fraction is rounded to two decimal places, or to four if any target has more than two', (t) => {
   t.is(calculateResultValue(eighty, twoThirds), 666_700)
   t.is(calculateResultValue(percentage([800_000, 800_010]), twoThirds), 666_667)
   t.is(calculateResultValue(percentage([800_000], {prorated: false, own: {6: [400_010]}}), twoThirds), 666_667)

@@ -46,7 +46,7 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   return {...office, top, report, indicator, reopen, agencySends, assertWarned}
 }
 
-test('an agency’s percentage without numerator and denominator disables neither the agreed roll-up nor the outdated-result warning', async (t) => {
+test('if an agency reports a percentage without numerator and denominator, the agreed method of combining results and the outdated-result warning still apply', async (t) => {
   const {hr, top, report, indicator, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
   const issued = await downloadWordText(hr, report)
   for (const page of [top, report, indicator, `${report}/print`])
@@ -124,7 +124,7 @@ test('a report verified by its own submitter is marked as self-verified on pages
   )
 })
 
-test('marking a reported result as not yet due needs confirmation, and the score states the excluded weight', async (t) => {
+test('marking a reported result as not yet due needs confirmation, and the total score states how much indicator weight it leaves out', async (t) => {
   const {hr, clerk, governor, id, measured, signedOnPaper, send, step} = await resultsOffice(t)
   await signedOnPaper(await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')}))
   const path = await measured()

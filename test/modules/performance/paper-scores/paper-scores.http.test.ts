@@ -41,7 +41,7 @@ async function announcedRound(t: ExecutionContext, today?: string) {
   return {...office, upload, preview, filed}
 }
 
-test('appraisal scores imported from a workbook count as released on the stated date, and leave no step pending', async (t) => {
+test('imported appraisal scores are recorded as announced to the officials on the stated date, and need no further approval steps', async (t) => {
   const {deps, hr, official, colleague, path, preview, row, filed} = await announcedRound(t)
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', colleague.id).execute()
   const nationalId = file.map((each) => readableNationalId(deps.keys, each))

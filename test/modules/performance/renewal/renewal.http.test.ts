@@ -68,7 +68,7 @@ async function august(t: ExecutionContext) {
   return {...office, province, agency, on, renew, drafts, draftOf, post, rowsOf, setOwner}
 }
 
-test('the renewal form drafts all of next year’s agreements with their formulas and cascade, and never drafts one twice', async (t) => {
+test('renewal drafts all of next year’s agreements with their indicators’ formulas and links to parent indicators, and creates no duplicates', async (t) => {
   const {hr, governor, province, renew, drafts, draftOf, rowsOf, post} = await august(t)
   t.like(await readAgreementPage(hr, '/agreements/renewal'), {address: renewal, act: {total: 2}})
   t.deepEqual(await htmlProblems(await fetchPageHtml(hr, renewal)), [])
@@ -98,7 +98,7 @@ test('the renewal form drafts all of next year’s agreements with their formula
   t.is((await remove()).status, 303, 'and carries nothing')
 })
 
-test('when the province renews after an agency, its empty draft is filled and the agency’s indicators are linked to it', async (t) => {
+test('if an agency renews its agreement first, the province’s later renewal fills the province’s empty draft and links the agency’s indicators to it', async (t) => {
   const {deps, hr, head, id, province, drafted, renew, drafts, draftOf, rowsOf} = await august(t)
   t.is((await head.client.post(renewal, {ids: idIn(province)})).status, 409)
   await renew(head)
@@ -291,7 +291,7 @@ async function standIn({deps, staff, unitId}: August, kind: 'delegated' | 'actin
   return who
 }
 
-test('the outgoing governor does not sign in the name of the incoming one, for either side', async (t) => {
+test('an outgoing governor cannot sign an agreement that names the incoming governor as either party', async (t) => {
   const office = await august(t)
   const {head, governor, staff, on, renew, draftOf, post} = office
   const incoming = await staff('governor', 'นายใหม่ มาแทน')
@@ -344,7 +344,7 @@ test('for a vacant position, neither new nor existing drafts name a delegate or 
   t.like(await partiesOf(office, draft), {makerName: ''})
 })
 
-test('a draft names an acting head with the acting title, and the next head’s report omits that title', async (t) => {
+test('a draft agreement labels an acting head as acting, and a report by the next permanent head does not', async (t) => {
   const office = await august(t)
   const {deps, hr, head, agency, unitId, staff, renew, draftOf, signedOnPaper} = office
   await signedOnPaper(agency)

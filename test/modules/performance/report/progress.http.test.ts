@@ -14,7 +14,7 @@ import {readApprovalPage, signRequestOnScreen} from '../../../support/services/p
 /** A day after the first half of fiscal year 2570. */
 const april = {today: '2027-04-05'}
 
-test('progress is reported with evidence, scored between the levels, and sent as a self-assessment', async (t) => {
+test('results are reported with evidence, scored by interpolating between target levels, and submitted as a self-assessment', async (t) => {
   const office = await agreementOffice(t, april)
   const {head, clerk, hr, governor, deps} = office
   const path = await office.signed()

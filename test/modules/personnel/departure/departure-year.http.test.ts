@@ -32,7 +32,7 @@ const countInPlan = (desk: Desk, year: number) => readCount(desk, 'hr-plan', yea
 const countInReport = (desk: Desk, year: number, action = 'retire') =>
   readCount(desk, 'hr-report', year, translator('th')(`order.kind.${action}`))
 
-test('all pages, documents and exports count a retirement in the same year, also without an order', async (t) => {
+test('all pages, documents and exports assign a retirement to the same fiscal year, even if no retirement order was recorded', async (t) => {
   const desk = await hrDesk(t)
   const {deps, hr, treasury, page} = desk
   await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
@@ -64,7 +64,7 @@ test('all pages, documents and exports count a retirement in the same year, also
 })
 
 for (const kind of ['retire', 'resign', 'move-out'])
-  test(`an order to ${kind} from 1 October counts once, in the year that has just ended`, async (t) => {
+  test(`a departure by a ${kind} order that takes effect on 1 October is reported once, in the fiscal year that has just ended`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, treasury, official} = desk
     await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
@@ -78,7 +78,7 @@ for (const kind of ['retire', 'resign', 'move-out'])
   })
 
 for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'put-out', 'secret'] as const)
-  test(`the staff balance adds up with an imported entrant, an unrecorded retirement and a departure: ${kind}`, async (t) => {
+  test(`opening and closing headcounts reconcile with an imported new official, a retirement without an order and a departure: ${kind}`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, treasury} = desk
     await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
@@ -99,7 +99,7 @@ for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'p
     t.regex(String(await readLivePageLines({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
   })
 
-test('a person who moves out and back in counts as a departure and as an entry', async (t) => {
+test('an official who transfers out of the province and back is reported as both a departure and an arrival', async (t) => {
   const desk = await hrDesk(t)
   await setRecordsBeginDate(desk.deps, 'records.personnel', '2025-10-01')
   const otherOffice = 'จังหวัดนครพนม'

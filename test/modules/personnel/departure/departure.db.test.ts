@@ -83,7 +83,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
   await t.notThrowsAsync(fc.assert(property, {seed: 2570, numRuns: 60}))
 })
 
-test('a future secondment counts as two expected moves, and does not end the official’s service in the home unit', async (t) => {
+test('a future secondment yields two upcoming moves, out and back, and does not end the official’s service in the home unit', async (t) => {
   const {deps, official, named, treasury, inForce} = await hrDesk(t)
   await inForce(
     {kind: 'second', effectiveOn: '1/3/2570'},

@@ -202,7 +202,7 @@ test('a merger drops an unscored appraisal in favour of the other file’s, and 
   t.is((await hr.get(round)).status, 200)
 })
 
-test('a merger updates a docket without revealing that it exists, and the newly accused case officer loses access', async (t) => {
+test('merging an accused’s personnel file into the case officer’s updates the case without revealing it, and removes the officer’s access', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
   const other = await insertTestOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
   const path = merger(officer.officialId, other)

@@ -24,7 +24,7 @@ const foreignKeysOf = async (db: Kysely<Database>) =>
       k."table" as target from sqlite_schema t, pragma_foreign_key_list(t.name) k where t.type = 'table'`.execute(db)
   ).rows
 
-once('every column that is named after an official, or refers to one, is listed for mergers', async (t) => {
+once('every database column that refers to an official is in the list of columns to update when personnel files are merged', async (t) => {
   const db = await freshDatabase(t)
   const all = await columnsOf(db)
   const referring = (await foreignKeysOf(db)).filter(({target}) => target === 'official').map(nameOf)
@@ -57,7 +57,7 @@ once(
   },
 )
 
-once('every column that contains an official’s id in the example province is listed for mergers', async (t) => {
+once('every column that holds an official’s id in the example data is in the list of columns to update when personnel files are merged', async (t) => {
   const {db} = await seeded(t, exampleProvince)
   const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
   const holding = []

@@ -60,8 +60,8 @@ const thai = (iso: Day) => `${Number(iso.slice(8))}/${Number(iso.slice(5, 7))}/$
 type EntryPayload = {id: string; kind: KindName; from: Day; to: Day | null; word: number; known: Day; until: Day | null}
 
 /**
- * Lists the reference model's entries as of `asOf`, as known on `knownOn`. Of several versions recorded on one day,
- * only the last counts.
+ * Lists the personnel file entries that the reference model expects to be valid on `asOf`, using only data recorded by
+ * `knownOn`. If an entry changed several times in one day, its last version is used.
  */
 const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day) =>
   ledger
@@ -73,7 +73,7 @@ const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day
     .map(({id, word, from}) => `${id} ${from} คำ${word}`)
     .sort()
 
-test('after any sequence of adding, correcting, ending and removing entries, as-of and known-on queries match a reference model', async (t) => {
+test('after any sequence of changes to personnel file entries, queries by effective date and by recording date match a reference model', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
@@ -173,6 +173,6 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   }
 }
 
-quick(test)('the end of a day is midnight in Thailand, so that evening entries count as known on that day', (t) => {
+quick(test)('`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day', (t) => {
   t.is(endOfDay('2027-01-15'), '2027-01-15T17:00:00.000Z')
 })

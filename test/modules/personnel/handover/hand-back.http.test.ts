@@ -119,7 +119,7 @@ for (const outcome of ['keep', 'returned'])
     t.is(history[0]?.type === 'personnel.succession.upheld', outcome === 'keep')
   })
 
-test('the start date of an ex officio seat is labelled as belonging to the position, not to its holder', async (t) => {
+test('for a committee seat held by virtue of a position, the page says that the start date applies to the position, not to the current office holder', async (t) => {
   const {secretary, committee} = await cancelled(t)
   t.notRegex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
   await postAccepted(t, secretary, `${committee}/members`, {

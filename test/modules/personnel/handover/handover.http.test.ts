@@ -11,7 +11,7 @@ const th = translator('th')
 const successor = 'มานะ ใจดี'
 const resigns = {kind: 'resign'}
 
-test('HR proposes a handover, the chief auditor confirms it, and the nightly job transfers undated items on the handover date', async (t) => {
+test('HR proposes a handover, the chief auditor confirms it, and work that cannot be reassigned in advance moves on the handover date', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}})
   const {hr, chief, path} = o
   const own = await o.as(null, o.desk.official.id)
@@ -177,7 +177,7 @@ test('the handover task for a retirement appears 60 days ahead, and stays while 
   }
 })
 
-test('an official who moves within the province can keep an item, and work assigned after the move needs no handover', async (t) => {
+test('an official who moves within the province can keep a responsibility, and work assigned after the move needs no handover', async (t) => {
   const o = await handoverOffice(t)
   await o.order({kind: 'relocate'}, {toUnitId: o.elsewhere})
   const [old] = await o.rows(o.chief)
@@ -190,7 +190,7 @@ test('an official who moves within the province can keep an item, and work assig
   t.is(await o.step(o.hr), undefined)
 })
 
-test('an official who leaves the province keeps no items, cannot be a successor while away, and needs no handover on returning', async (t) => {
+test('an official who leaves the province must hand over all work, cannot take over others’ work while away, and needs no handover on returning', async (t) => {
   const o = await handoverOffice(t)
   const own = await o.as(null, o.desk.official.id)
   await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
@@ -264,7 +264,7 @@ test('work that was not handed over remains a task after the official returns to
   t.is(await o.step(o.chief), undefined)
 })
 
-test('the reason for a failed handover is cleared after a year, with no visible history event for a confidential item', async (t) => {
+test('the reason why a handover failed is erased after a year, without leaving a visible history event if the work was confidential', async (t) => {
   const o = await handoverOffice(t, {task: {}, secret: {}})
   await o.send(o.chief, {successor, fromDay: '1/3/2570'})
   o.barred.add('task').add('secret')
@@ -286,7 +286,7 @@ test('a user who has lost their role gets an empty handover page until the night
   t.is((await o.chief.get(o.path)).status, 404)
 })
 
-test('a handover row is rejected immediately if it would conflict with a row that was confirmed earlier', async (t) => {
+test('scheduling the handover of a responsibility is rejected at once if it would conflict with a handover that is already confirmed', async (t) => {
   const onlyOne: ResponsibilityKind['pass'] = async ({db}, {id, to}) => {
     const location = `task ${to?.officialId}`
     if (await db.selectFrom('submission').select('id').where('location', '=', location).executeTakeFirst())

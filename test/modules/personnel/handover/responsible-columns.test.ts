@@ -4,7 +4,10 @@ import {modules} from '#app/modules.ts'
 import {snakeCase} from '#core/db/camel-case.ts'
 import {officialReferences} from '#modules/personnel/duplicate/references.ts'
 
-/** Maps each reason why no handover is needed to the columns that it covers. `*` matches any table or any column. */
+/**
+ * Database columns that name a person but need no handover when that person leaves, grouped by the reason. `*` matches
+ * any table or any column.
+ */
 const reasons: Record<string, string> = {
   'names the author of a past act':
     '*.recorded_by *.confirmed_by *.created_by *.approved_by *.ordered_by *.set_by alert.caused_by ' +
@@ -59,7 +62,7 @@ const declared = async () =>
 
 const excused = Object.values(reasons).flatMap((list) => list.split(' '))
 
-test('every column that may name a responsible person is handed over, or has a reason why not', async (t) => {
+test('every database column that may name a responsible person is either covered by handovers or listed as exempt with a reason', async (t) => {
   const listed = new Set([...excused, ...(await declared()).flatMap(([, kind]) => kind.columns)])
   const ofOfficials = officialReferences.map(({table, column}) => `${snakeCase(table)}.${snakeCase(column)}`)
   const naming = columns.filter(({name, whole}) => personal.test(name) || ofOfficials.includes(whole))

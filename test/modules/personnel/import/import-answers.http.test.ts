@@ -41,7 +41,7 @@ type Seen = {reading: {action: string; form: {version: number}; questions: {fiel
 const answer = (client: Client, {reading: {action, form, questions}}: Seen, value: string, more = '') =>
   client.post(action + more, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
 
-test('an unknown value raises one question, whose answer is reused for colleagues and can be changed or deleted in the settings', async (t) => {
+test('the import asks once what an unknown value means; the answer is reused for colleagues’ imports and can be changed or deleted in the settings', async (t) => {
   const {id, as, page, send, hr} = await desk(t)
   const first = await send(hr, await unknown())
   t.like(first, {counts: {created: 1, refused: 2}, reading: {questions: {length: 1, 0: {value: 'ตึกสอง', rows: 2}}}})
@@ -134,7 +134,7 @@ test('values that empty cells would delete are counted before anything is writte
   t.like((await importOfficials(deps, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
 })
 
-test('a user can read their own uploaded tables only in the area of their current role', async (t) => {
+test('a user can read a table that they uploaded only while their role covers its subject area, such as audit or personnel', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const {caller, accountId} = await account(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})

@@ -78,7 +78,7 @@ for (const name of [
       )
   })
 
-test('each row with a staff category that the register does not cover is reported once, as needing no fix', async (t) => {
+test('each row with an unsupported staff category is reported once, with a hint that the user need not fix it', async (t) => {
   const {problems} = await (await register(t)).bring('48-other-kinds-of-staff.xlsx')
   t.deepEqual(
     problems.map(({row, hint}) => [row, hint]),

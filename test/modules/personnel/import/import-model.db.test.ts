@@ -120,7 +120,10 @@ async function registerOf({db, keys}: Deps) {
   )
 }
 
-/** The latest valid dated rows must match the official's own row; returns those that do not. */
+/**
+ * Returns the mismatches between an official's current values and the official's latest valid history rows. The result
+ * should be empty.
+ */
 async function untrueRows({db, clock}: Deps): Promise<string[]> {
   const wrong: string[] = []
   const officials = await db.selectFrom('official').selectAll().execute()

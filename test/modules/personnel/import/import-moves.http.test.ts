@@ -58,13 +58,13 @@ test('an import that changes exactly as many officials’ salaries as the limit 
   t.deepEqual(await salaries(deps), new Set([2_547_000, 2_600_000]))
 })
 
-test('filling in blank salaries and changing phone or education do not count towards the limit on moved officials', async (t) => {
+test('filling in blank salaries and changing phone or education are exempt from the limit on how many officials an import may change', async (t) => {
   const {client, sent} = await house(t, () => ({salary: null}))
   const at = await sent(await book(() => ({salary: 25_470, phone: '042-111-111', education: 'ปริญญาโท'})))
   t.true((await client.getJson(at)).json().can.apply)
 })
 
-test('a command-line import over the limit on moved officials is rejected and writes nothing', async (t) => {
+test('a command-line import that changes the status of more officials than the limit allows is rejected and writes nothing', async (t) => {
   const {deps} = await house(t)
   const bytes = await book(() => ({status: 'ช่วยราชการ'}))
   const caller = await consoleCaller(deps)
@@ -76,7 +76,7 @@ test('a command-line import over the limit on moved officials is rejected and wr
   t.deepEqual(rows, [{status: 'ปฏิบัติราชการ'}])
 })
 
-test('an office can raise the limit on moved officials with the `imports.movedRows` setting', async (t) => {
+test('the `imports.movedRows` setting raises the limit on how many officials’ posts, salaries or statuses one import may change', async (t) => {
   const {deps, client, sent} = await house(t)
   await transact(deps, await consoleCaller(deps), (tx) =>
     changeSetting(tx, 'imports.movedRows', {value: 100, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),

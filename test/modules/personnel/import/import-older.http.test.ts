@@ -71,7 +71,7 @@ test('an older workbook does not revert a salary, promotion or corrected birth d
   t.like(await send(older), {counts: {changed: 0}, reading: {questions: {length: 3}}})
 })
 
-test('a command-line import keeps a manually corrected value until the question about it is answered', async (t) => {
+test('a command-line import does not overwrite a manually corrected value unless the user confirms the overwrite', async (t) => {
   const {change, command} = await register(t)
   await change({birthDate: '6/3/2531'})
   const report = await command([personnelWorkbookRow(1)])
@@ -83,7 +83,7 @@ test('a command-line import keeps a manually corrected value until the question 
   })
 })
 
-test('reverting a later import’s values raises questions, and one general answer covers all rows without their own answer', async (t) => {
+test('importing an older workbook asks before reverting newer values, and one default answer covers every row that is not answered individually', async (t) => {
   const paid = (salary: number) => [1, 2, 3, 4, 5].map((number) => personnelWorkbookRow(number, {salary}))
   const {send, choose, apply} = await register(t, paid(25_000))
   t.is((await apply(await send(...paid(26_000)))).counts.changed, 5)

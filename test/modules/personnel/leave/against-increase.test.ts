@@ -9,7 +9,7 @@ import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../s
 const half = {from: '2026-10-01', to: '2027-03-31'}
 const counted = (...leaves: LeaveTable[]) => countHalfYearLeave(leaves, weekdayCalendar, half)
 
-test('sick and personal leave count only within the half-year, and adjoining leave counts as one occasion', (t) => {
+test('only sick and personal leave within the half-year counts against a pay rise, and back-to-back leave is one occasion', (t) => {
   const figures = counted(
     buildTestLeaveRow('study', '2026-09-01', '2026-10-10'),
     buildTestLeaveRow('sick', '2027-03-04', '2027-03-05'),
@@ -20,7 +20,7 @@ test('sick and personal leave count only within the half-year, and adjoining lea
   t.deepEqual(figures, {isCountable: true, days: 3.5, times: 2, away: 10})
 })
 
-test('long-illness leave counts only beyond 60 working days, summed over all its leave forms', (t) => {
+test('leave for a long illness counts against a pay rise only beyond 60 working days in total', (t) => {
   const tenWeeks = buildTestLeaveRow('long-illness', '2026-10-05', '2026-12-11')
   t.is(counted(tenWeeks, buildTestLeaveRow('long-illness', '2027-03-01', '2027-03-12')).days, 0)
   t.is(
@@ -33,12 +33,12 @@ test('long-illness leave counts only beyond 60 working days, summed over all its
   )
 })
 
-test('ordination counts only from its first unpaid day', (t) => {
+test('leave for ordination as a monk counts against a pay rise only from its first unpaid day', (t) => {
   t.is(counted(buildTestLeaveRow('ordination', '2027-03-01', '2027-03-20')).days, 0)
   t.is(counted(buildTestLeaveRow('ordination', '2027-03-01', '2027-03-20', {unpaidFrom: '2027-03-11'})).days, 10)
 })
 
-test('maternity leave counts beyond 90 days of one birth, wherever it is split into two forms', (t) => {
+test('maternity leave counts against a pay rise only beyond 90 days per birth, however it is split between two requests', (t) => {
   const days = (first: number, last: number) =>
     buildTestLeaveRow('maternity', addDays('2026-08-31', first), addDays('2026-08-31', last))
   const earlierBirth = buildTestLeaveRow('maternity', '2025-03-01', '2025-05-29')
@@ -61,7 +61,7 @@ test('a half-year without leave forms counts as zero leave only if the agency ha
   t.deepEqual(figures(true), {leaveDays: 0, leaveTimes: 0, lateTimes: 0, unexcusedDays: 0, daysAway: 0})
 })
 
-test('an agency’s half-year total may exceed the leave forms, but is flagged if it is lower than or predates them', (t) => {
+test('an agency’s reported leave total may exceed the sum of the recorded requests, but is flagged if it is lower or was reported before them', (t) => {
   const leaves = [buildTestLeaveRow('sick', '2027-03-01', '2027-03-03')]
   const figures = (sent: Partial<LeaveTotalTable>) =>
     calculateHalfYearLeave(

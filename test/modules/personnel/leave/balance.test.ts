@@ -35,7 +35,7 @@ const since = (enteredOn: string, more: Partial<LeavePerson> = {}): LeavePerson 
 })
 const vacationDays = (person: LeavePerson) => calculateLeaveBalance(person, 'vacation', 2570, law).days
 
-test('a year gives vacation only if six months of service are complete before its last day', (t) => {
+test('a new official earns vacation for a fiscal year only after completing six months of service before the year’s last day', (t) => {
   t.is(vacationDays(since('2027-03-30')), 10)
   t.is(vacationDays(since('2027-04-01')), 0)
 })
@@ -48,7 +48,7 @@ test('vacation accumulates to 20 days, to 30 after ten years, and to 15 for a go
   t.is(vacationDays(since('2025-10-02', {totals, ...employee})), 10)
 })
 
-test('without records of the previous year, the balance holds only the days that are certain', (t) => {
+test('if the previous year has no leave records, the vacation balance includes only this year’s entitlement and is marked as incomplete', (t) => {
   t.deepEqual(calculateVacationEntitlement(since('2020-01-01'), 2570, law), {fresh: 10, carried: null, min: 0, max: 10})
   t.deepEqual(calculateLeaveBalance(since('2020-01-01'), 'vacation', 2570, law), {
     days: 10,
@@ -111,7 +111,7 @@ test('sick and long-illness leave within the year use up paid sick days, and lea
   t.is(calculateLeaveBalance(since('2020-01-01', {leaves, ...employee}), 'sick', 2570, law).left, 18.5)
 })
 
-test('personal leave has fewer paid days in the fiscal year of entry', (t) => {
+test('an official gets fewer paid days of personal leave in the fiscal year in which they join the service', (t) => {
   t.is(calculateLeaveBalance(since('2026-10-01'), 'personal', 2570, law).days, 15)
   t.is(calculateLeaveBalance(since('2026-09-30'), 'personal', 2570, law).days, 45)
 })
@@ -148,7 +148,7 @@ test('paternity leave is paid through the thirtieth day after the birth', (t) =>
   t.is(unpaidFrom('2027-04-05', '2027-04-09'), '2027-04-05')
 })
 
-test('only a first ordination after the qualifying service is paid, for 120 days', (t) => {
+test('leave for ordination as a monk is paid for up to 120 days, only the first time and only after the minimum length of service', (t) => {
   const unpaidFrom = (person: LeavePerson) =>
     findFirstUnpaidDate(person, buildTestLeaveRow('ordination', '2027-03-01', '2027-07-31'), law)
   t.is(unpaidFrom(since('2026-03-01')), '2027-06-29')

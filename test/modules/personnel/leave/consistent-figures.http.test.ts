@@ -43,7 +43,7 @@ async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[
   }
 }
 
-test('leave forms that exceed the half-year total block the salary line until the total is corrected', async (t) => {
+test('an official’s pay rise is blocked while their recorded leave exceeds the half-year total that their agency reported', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
   const total = officialLeaveTotalPath(winter, id)
@@ -66,7 +66,7 @@ test('leave forms that exceed the half-year total block the salary line until th
   t.like(await row('เอก'), {verdict: 'not-eligible'})
 })
 
-test('a leave form recorded later does not silently replace the 30 days that HR entered on the salary line', async (t) => {
+test('leave that is recorded later does not silently replace the 30 leave days that HR entered for an official’s pay rise', async (t) => {
   const {deps, people, answered, save} = await salaryOffice(t)
   const {round, row} = await answered(() => deps.db.deleteFrom('leaveStatement').execute())
   const answers = `${(await row('เอก')).href}/answers`
@@ -94,7 +94,7 @@ test('merging personnel files counts identical leave once, keeps all totals, and
   t.deepEqual([carried, balances[1].used, items.length], [7, 13, 2])
 })
 
-test('a vacation form leaves sick days as not recorded, and a total without leave forms is shown separately', async (t) => {
+test('recording vacation leaves the sick days unknown, and an agency’s reported total is shown apart from days on leave forms', async (t) => {
   const {hr, paper, year, total, typing} = await office(t)
   await paper('vacation', '2/11/2569', '3/11/2569')
   t.like((await readPageModel(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
@@ -107,7 +107,7 @@ test('a vacation form leaves sick days as not recorded, and a total without leav
   t.like((await readPageModel(hr, location ?? '')).law[0], {outcome: 'undecided'})
 })
 
-test('a year without leave carries over its vacation once both half-years are declared complete, even after a transfer', async (t) => {
+test('unused vacation carries over from a year without leave once the agency declares that year’s records complete, even after a transfer', async (t) => {
   const {deps, id, named, hr, treasury, year} = await office(t, {enteredOn: '2020-10-01'})
   const senior = await insertTestOfficial(deps, treasury)
   for (const half of ['2025-10-01', lastSummer]) {
@@ -119,7 +119,7 @@ test('a year without leave carries over its vacation once both half-years are de
   t.like((await year(2570, senior)).balances[0], {days: 20, isWhole: false})
 })
 
-test('using vacation days that next year’s leave relies on needs confirmation, and triggers a new check of that year', async (t) => {
+test('taking vacation days that next year’s leave needs as carry-over requires confirmation, and rechecks next year’s leave for compliance', async (t) => {
   const {deps, hr, paper, total, typing} = await office(t)
   await total(lastSummer, {vacationLeft: '0'})
   await paper('vacation', '2/11/2569', '2/11/2569')

@@ -62,7 +62,7 @@ test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of 
   t.pass()
 })
 
-test('two spans overlap if they share a morning or an afternoon', (t) => {
+test('two periods of leave overlap if they share a morning or an afternoon', (t) => {
   const near = spans.map((span) => ({...span, start: span.start % 5, length: (span.length % 2) + Number(span.late)}))
   function halves({start, length, late, early}: Drawn) {
     const all = Array.from({length: length + 1}, (_, at) => [`${start + at} am`, `${start + at} pm`]).flat()

@@ -29,7 +29,7 @@ test('leave that a unit head approved beyond their delegated authority remains a
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
 })
 
-test('the delegation rule is undecided if the signer’s capacity is not recorded, and an on-screen approval records the capacity', async (t) => {
+test('the rule on authority to approve leave is undecided if the signer’s role is not recorded, and approving on screen records the role', async (t) => {
   const {deps, id, clerk, head} = await leaveOffice(t)
   const path = leavePath(
     await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}),

@@ -4,7 +4,7 @@ import {leaveOffice} from '../../../support/personnel/leave.ts'
 
 const form = '/personnel/leave/new'
 
-test('the 60-day notice for ordination leave counts to the ceremony date, and approving the leave waives the notice', async (t) => {
+test('the 60 days’ notice for ordination leave is measured up to the ceremony date, and approving the leave excuses shorter notice', async (t) => {
   const {self, as, province, id} = await leaveOffice(t)
   const leave = {kind: 'ordination', from: '2027-03-10', to: '2027-04-10'}
   const preview = async (ceremonyOn: string) =>
@@ -18,7 +18,7 @@ test('the 60-day notice for ordination leave counts to the ceremony date, and ap
   t.regex((await self.get(path)).text, /ถือว่าได้ผ่อนผัน/)
 })
 
-test('the six-month wait for vacation does not apply after military service, but does after two years in politics', async (t) => {
+test('a returning official need not wait six months for vacation after military service, but must after two years in political office', async (t) => {
   const {deps, self, id} = await leaveOffice(t)
   const ask = (returnedFrom: string) => self.postJson(form, {kind: 'vacation', from: '1/2/2570', returnedFrom})
   t.is((await ask('military')).status, 422, 'he has never left')

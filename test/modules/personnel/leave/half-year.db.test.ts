@@ -59,7 +59,7 @@ test('unpaid days, and long-illness leave beyond 60 working days, count against 
   t.like(await held(summer), {leaveDays: 1})
 })
 
-test('leave separated only by a weekend counts as one occasion, and study leave counts as days away', async (t) => {
+test('leave on both sides of a weekend is one occasion, and study leave is reported as days away from duty', async (t) => {
   const {held, took} = await office(t)
   await took(['sick', '2026-11-06', '2026-11-06'])
   await took(['personal', '2026-11-09', '2026-11-09'], {endsAtNoon: 1})

@@ -36,7 +36,7 @@ test('the head who signed sick leave on paper sees its reason, and a later head 
   t.regex((await next.get(at)).text, /กลับมาก่อน/)
 })
 
-test('a medical certificate that is attached to the result of a rule is withheld from a head', async (t) => {
+test('a unit head cannot open a medical certificate that is attached to a compliance result', async (t) => {
   const {deps, id, head, clerk} = await leaveOffice(t)
   const leaveId = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
   await runComplianceCheck(deps)

@@ -5,7 +5,7 @@ import {addDays} from '#thai'
 import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
-test('scanning finished leave in batches returns the same records as loading rule facts for every leave by id', async (t) => {
+test('the compliance check gets the same data for finished leave whether it scans in batches or loads each leave by id', async (t) => {
   const {deps, treasury} = await leaveOffice(t)
   const ids = []
   for (const personnelType of ['ข้าราชการ', 'พนักงานราชการ'] as const)

@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   }
 }
 
-test('a declaration that leave records are complete covers its author only when a second person also makes it', async (t) => {
+test('a clerk’s declaration that leave records are complete applies to the clerk’s own leave only after a second person also declares it', async (t) => {
   const {deps, as, clerk, treasury: unitId} = await office(t)
   const id = await insertTestOfficial(deps, unitId, {firstName: 'อารี'})
   const figures = async () => (await readPageModel(clerk, officialLeavePath(id))).halfYears[0].figures
@@ -44,7 +44,7 @@ test('a declaration that leave records are complete covers its author only when 
   }
 })
 
-test('the salary line of the clerk who declared the leave records complete still requires their leave days', async (t) => {
+test('a clerk who declared the agency’s leave records complete must still have their own leave days entered for a pay rise', async (t) => {
   const {as, id, answered, save} = await salaryOffice(t)
   const unitId = id(energyOfficeName)
   const maker = await as({roles: ['agency-hr-clerk'], unitId, name: 'เอก ทดสอบ'})
@@ -77,7 +77,7 @@ test('the totals preview states the half-year, the effect on omitted officials, 
   t.regex(await html(180), /180 วัน ซึ่งมากกว่าวันทำการ/)
 })
 
-test('later leave forms that could exceed the limit block the salary line until the total is saved again', async (t) => {
+test('leave recorded after an agency reported its total blocks the pay rise if the sum could exceed the limit, until the total is saved again', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
   const total = officialLeaveTotalPath(winter, id)
@@ -99,7 +99,7 @@ test('later leave forms that could exceed the limit block the salary line until 
   t.is(await verdict(), 'eligible')
 })
 
-test('a total with only days or only occasions leaves the other figure unknown, even if the records are declared complete', async (t) => {
+test('a reported leave total with only the number of days or of absences leaves the other number unknown, even if records are declared complete', async (t) => {
   const {clerk, treasury, total, figures} = await office(t)
   await postAcceptedForm(t, clerk, statementOf(), {unitId: treasury})
   await total({leaveDays: '0'})
@@ -110,7 +110,7 @@ test('a total with only days or only occasions leaves the other figure unknown, 
   t.like(await figures(), {leaveDays: null})
 })
 
-test('vacation days in a total reduce the carry-over, and a total that omits vacation makes the carry-over unknown', async (t) => {
+test('vacation days in an agency’s half-year report reduce the days carried over, and a report that omits them makes the carry-over unknown', async (t) => {
   const {clerk, treasury, total, year} = await office(t)
   for (const half of ['2025-10-01', lastSummer]) await postAcceptedForm(t, clerk, statementOf(half), {unitId: treasury})
   await total({vacationLeft: '0'}, '2025-04-01')
@@ -126,7 +126,7 @@ test('vacation days in a total reduce the carry-over, and a total that omits vac
   t.like((await year()).balances[0], {used: 4, left: 9})
 })
 
-test('a decided leave form still prints as signed after earlier leave and the carry-over are recorded', async (t) => {
+test('the printout of a decided leave request does not change when earlier leave or carried-over days are recorded afterwards', async (t) => {
   const {deps, id, clerk, head, paper, total} = await office(t)
   const sick = leavePath(await insertTestLeave(deps, id, ['sick', '2026-12-02', '2026-12-02'], {state: 'waiting'}))
   await postAcceptedForm(t, head, `${sick}/decision`, {outcome: 'approve', version: '1'})

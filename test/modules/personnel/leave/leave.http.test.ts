@@ -36,7 +36,7 @@ async function refused(t: ExecutionContext, sent: ReturnType<typeof post>, field
 const balance = async (client: Client, id: string, kind: string, year = 2570) =>
   (await read(client, `${base}/officials/${id}?year=${year}`)).balances.find((it: {kind: string}) => it.kind === kind)
 
-test('days counted against the limit and consecutive days match the worked examples', async (t) => {
+test('the days deducted from the leave allowance and the consecutive days of absence match hand-calculated examples', async (t) => {
   const {self} = await leaveOffice(t)
   async function count(query: string) {
     const {daysCounted, daysInARow} = await read(self, `${base}/count?kind=${query}`)
@@ -102,7 +102,7 @@ test('vacation beyond the balance is rejected, and unused days carry over to the
   t.like(await balance(self, id, 'vacation', 2572), {days: 10, isWhole: false})
 })
 
-test('an official appointed on 2 November cannot take vacation on 30 April, and has 9 days left after taking 3 May', async (t) => {
+test('a new official cannot take vacation before six months of service, and has 9 of 10 days left after taking one day afterwards', async (t) => {
   const {self, id} = await leaveOffice(t, {enteredOn: '2026-11-02'})
   await refused(t, post(self, `${base}/new`, {kind: 'vacation', from: '30/4/2570'}), 'to', /ไม่ครบ 6 เดือน/)
   await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
@@ -111,7 +111,7 @@ test('an official appointed on 2 November cannot take vacation on 30 April, and 
   await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /ต้องไม่อยู่ก่อนวันบรรจุ/)
 })
 
-test('4.5 days of sick leave reduce the paid days to 55.5, and maternity leave from 11 January must end by 10 April', async (t) => {
+test('4.5 days of sick leave reduce the 60 paid sick days to 55.5, and maternity leave of more than 90 days is rejected', async (t) => {
   const {self, id} = await leaveOffice(t)
   const maternity = {kind: 'maternity', from: '11/1/2570', to: '11/4/2570'}
   await refused(t, post(self, `${base}/new`, maternity), 'to', /91 วัน เกิน 90/)
@@ -357,7 +357,7 @@ test('compliance checks store results for finished leave only if it breaches a r
   ])
 })
 
-test('a decided form keeps its addressee when the head’s post falls vacant', async (t) => {
+test('a decided leave request is still addressed to the same job title after the unit head’s post becomes vacant', async (t) => {
   const {deps, treasury, self, head} = await leaveOffice(t)
   const director = await insertTestOfficial(deps, treasury, {
     positionTitle: 'ผู้อำนวยการ',

@@ -23,7 +23,7 @@ test('the totals preview lists ignored columns, unmatched people and unchanged r
   t.like(await uploadAndPreview(clerk, path, lines), {rows: {known: [2]}, taken: 0})
 })
 
-test('a preview is shown again when an answer or the records have changed it', async (t) => {
+test('confirming an import shows the preview again if the user’s answers or changed records have altered what would be imported', async (t) => {
   const {clerk, id} = await leaveOffice(t)
   const first = await uploadAndPreview(clerk, path, ['ชื่อ-สกุล,หยุดไป', 'สมชาย ใจดี,4'])
   t.like(first, {confirms: false, taken: null})

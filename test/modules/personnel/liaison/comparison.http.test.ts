@@ -8,7 +8,9 @@ import {submitWithReason} from '../../../support/retype.ts'
 const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'
 
-/** A row of a DPIS export that matches the official created by `hrDesk`. */
+/**
+ * A row exported from DPIS, the national personnel system, whose values all match the official that `hrDesk` creates.
+ */
 const same = {
   per_cardno: fakeNationalId(1),
   prename_th: 'นาย',
@@ -83,7 +85,7 @@ test('a cell that cannot be read is named, and the rest of its row is compared',
   t.deepEqual(await shown(await compare([same, same], {covers: 'all'})), [], 'who stands twice is not missing')
 })
 
-test('accepting the DPIS value corrects the personnel file, or changes it from a given date', async (t) => {
+test('accepting a value from the national personnel system (DPIS) corrects the personnel file, or changes it from a given date', async (t) => {
   const {deps, hr, compare, decide, shown, file, official} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'}])
   t.is((await decide(`${at}?about=salary`, {right: 'theirs', since: '1/10/2569'})).status, 303)
@@ -100,7 +102,7 @@ test('accepting the DPIS value corrects the personnel file, or changes it from a
   t.is((await hr.post(`${at}/removal`)).status, 409)
 })
 
-test('keeping the register’s value queues the difference for entry in DPIS, and a stale tab gets a conflict', async (t) => {
+test('keeping Mukda’s value adds it to the list of changes to enter in the national personnel system (DPIS), and a stale form gets a conflict', async (t) => {
   const {hr, compare, items, shown, decide, file} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', per_salary: '26000'}])
   const ids = (await items(at)).map(({id}) => id)
@@ -132,7 +134,7 @@ test('nothing is corrected if any selected difference is invalid or its file has
   t.is((await file())?.surname, official.surname)
 })
 
-test('accepting DPIS adds people who are only in the export, and ends the service of those only in the register on the given date', async (t) => {
+test('accepting the national system’s data adds officials who are missing from Mukda, and ends the service of those missing from its export', async (t) => {
   const {deps, compare, decide, file} = await desk(t)
   const at = await compare([{...same, per_cardno: fakeNationalId(9), per_name: 'สมศักดิ์', pos_no: '77'}], {covers: 'all'})
   t.is((await decide(at, {right: 'theirs'})).status, 422)
@@ -155,7 +157,7 @@ test('a comparison reveals nothing about other offices to a clerk, and no one ca
 })
 
 onceOf(test)(
-  'an unknown DPIS value raises one question, and a comparison uploaded by mistake can be deleted',
+  'the user is asked once what an unknown value in the national system’s export means, and can delete a comparison uploaded by mistake',
   async (t) => {
     const {deps, hr, compare, page, shown} = await desk(t)
     const at = await compare([{...same, per_status: '2'}])

@@ -4,7 +4,7 @@ import {hrDesk} from '../../../support/personnel/hr-desk.ts'
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'
 
-test('an order is queued for entry in DPIS when it takes effect, and again when it is corrected or cancelled', async (t) => {
+test('an order is listed for entry in the national personnel system (DPIS) when it takes effect, and again when it is corrected or cancelled', async (t) => {
   const {hr, page, send, draft, enforce, inForce, record} = await hrDesk(t)
   await inForce({number: '78', effectiveOn: '1/4/2570'}, {toSalary: '28,000'})
   const at = await draft({}, {toSalary: '26,000'})
@@ -34,7 +34,7 @@ test('an order is queued for entry in DPIS when it takes effect, and again when 
   t.deepEqual((await page(keying)).items, [])
 })
 
-test('an OCSC letter stays in HR’s task list until it is answered', async (t) => {
+test('a letter from the Office of the Civil Service Commission stays in HR’s task list until it is answered', async (t) => {
   const {hr, as, page, send} = await hrDesk(t)
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
   t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)

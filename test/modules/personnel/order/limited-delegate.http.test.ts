@@ -41,7 +41,7 @@ async function withDelegate(t: ExecutionContext) {
   return {office, hr, delegate, cases, draft, line, treasury}
 }
 
-test('a delegate for an agency signs on paper only the orders that stay within the agency', async (t) => {
+test('a paper signature by someone with delegated authority for one agency is accepted only for orders that affect no other agency', async (t) => {
   const {office, hr, delegate, cases, draft} = await withDelegate(t)
   for (const [why, kind, lines, isCovered] of cases) {
     const order = await draft('/personnel/orders', {kind}, lines)
@@ -90,7 +90,7 @@ test('a recorded order that a delegate signed comes into force only within the d
   }
 })
 
-test('an empty mandate list does not claim that no orders exist when the reader may not see them', async (t) => {
+test('the list of delegations does not say that none exist when they are merely hidden from the user', async (t) => {
   const {hr, delegate} = await withDelegate(t)
   t.like(await readApprovalPage(hr, '/mandates'), {total: 0, empty: {why: 'ไม่มีคำสั่งที่ท่านมีสิทธิ์ดูในหน้านี้'}})
   t.is((await readApprovalPage(delegate, '/mandates')).total, 1)

@@ -174,7 +174,7 @@ test('putting an empty or invalid recorded order in force redisplays its page wi
   t.regex(early.text, /สมชาย ใจดี[\s\S]*id="lines"/)
 })
 
-test('a number copied in Thai digits is found in either kind of digits', async (t) => {
+test('an order number entered in Thai digits is found by searching with either Thai or Arabic digits', async (t) => {
   const {hr} = await house(t)
   await hr.post('/personnel/orders/recorded', {...paper, number: '๕๕', numberYear: '๒๕๗๐'})
   for (const q of ['55/2570', '๕๕/๒๕๗๐', '55', '๕๕'])

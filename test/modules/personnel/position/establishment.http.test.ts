@@ -98,7 +98,7 @@ test('the establishment table counts positions by unit, staff category, type and
     t.is((await client.get(`/personnel/establishment${more}`)).status, 200, more)
 })
 
-test('the vacancy dates from the establishment query match those calculated from each position’s holders', async (t) => {
+test('the staffing table’s query gives the same vacancy dates as a calculation from each position’s history of occupants', async (t) => {
   const {named, add, change, deps, caller} = await province(t)
   const finance = named(treasury).id
   const numbers = ['1', '2', '3']

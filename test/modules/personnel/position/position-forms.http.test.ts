@@ -93,7 +93,7 @@ once('a preview’s pagination continues across the workbook’s sheets', async 
   t.like((await page(first.next)).items, {length: 10, 0: {number: '51', row: 22, sheet: 'ชุด 2'}})
 })
 
-test('an unknown heading and an unknown office each raise one question, and the answers are remembered', async (t) => {
+test('the import asks once about an unknown column heading and once about an unknown office, and remembers the answers', async (t) => {
   const {send, answered, id} = await desk(t)
   const file = workbookWithLayouts(replaceTableTexts(await control(), {กรม: 'เจ้าของอัตรา', [office]: 'ตึกสอง'}))
   const first = await send(file)

@@ -58,7 +58,7 @@ type Preview = {
   items: {row: number; problems: {column: string; problem: string; todo: string}[]}[]
 }
 
-test('positions in a workbook are previewed, added only once, and linked to their holders', async (t) => {
+test('positions in a workbook are previewed, imported without duplicates, and linked to the officials who occupy them', async (t) => {
   const {deps, named, client, send, numbers} = await office(t)
   const official = await insertTestOfficial(deps, named(treasury).id, {
     positionNumber: '2',

@@ -7,7 +7,7 @@ test('there are thirteen position levels across four position types', (t) => {
   t.is(positionLevels.length, 11)
 })
 
-test('levels have an order within their type', (t) => {
+test('`levelRank` ranks a senior level above a junior level, and returns -1 for a level of another position type', (t) => {
   t.true(levelRank('วิชาการ', 'เชี่ยวชาญ') > levelRank('วิชาการ', 'ชำนาญการพิเศษ'))
   t.is(levelRank('ทั่วไป', 'ชำนาญการ'), -1)
 })

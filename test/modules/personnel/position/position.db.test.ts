@@ -96,7 +96,7 @@ test('a change to a position applies from its date and keeps the history, while 
   t.is((await row(id)).version, 3)
 })
 
-test('a post is frozen and released with a reason, and abolished only when nobody holds it', async (t) => {
+test('a position can be frozen and unfrozen with a reason, and can be abolished only while it is vacant', async (t) => {
   const {deps, unitId, act, refused, row} = await office(t)
   const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
   const input = {since: '2027-01-01', reason: 'มาตรการบริหารกำลังคน'}

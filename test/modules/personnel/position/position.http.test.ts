@@ -113,7 +113,7 @@ test('HR can freeze, release and abolish a position, which a unit head can only 
   t.is((await head.get(`${location}/change`)).status, 409, named(treasury).id)
 })
 
-test('a position’s page shows the governor’s powers, or insufficient data if its administration is unknown', async (t) => {
+test('a position’s page shows the governor’s authority over it, or says that data is missing if it is not known to be provincial or central', async (t) => {
   const {head, add} = await office(t)
   const known = (await add()).location ?? ''
   const unknown = (await add({number: '2', administration: null})).location ?? ''
@@ -121,7 +121,7 @@ test('a position’s page shows the governor’s powers, or insufficient data if
   t.true((await head.get(unknown)).text.includes('ข้อมูลไม่พอวินิจฉัย'))
 })
 
-test('the number of a post is corrected', async (t) => {
+test('correcting a position’s number updates the list of positions', async (t) => {
   const {head, add} = await office(t)
   const {location} = await add()
   t.is(await submitWithReason(head, `${location}/change`, {number: '77', manner: 'correction'}), 303)

@@ -90,7 +90,7 @@ test('position numbers match in any notation, whether the position or the offici
   t.like(await t.throwsAsync(post(office, '0012')), {problems: [{message: {key: 'position.problem.numberTaken'}}]})
 })
 
-test('the shared-position warning applies only within one department and staff category', async (t) => {
+test('an import warns that two officials share a position number only if they are in the same department and staff category', async (t) => {
   const {warnings} = await register(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null}
   t.is(await warnings([row(1, office, '1'), row(2, treasury, '1'), row(3, office, '1', employee)]), '')
@@ -106,7 +106,7 @@ test('treasury officials with numbers 111 and 116 are not linked to the Provinci
   t.deepEqual(await links(), Array(8).fill(null))
 })
 
-test('a seconded official keeps their position without clashing with the host unit’s numbers, but is unlinked when the title changes', async (t) => {
+test('a seconded official stays linked to their home position even if the host unit uses the same number, until their job title changes', async (t) => {
   const {post, warnings, links} = await register(t)
   const id = await post(office, '5')
   await warnings([row(1, office, '5'), row(2, treasury, '5')])
@@ -128,7 +128,7 @@ test('a personnel file warns of a shared position number only within the officia
   t.not(await page(), alone)
 })
 
-test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => {
+test('a position number written as 9,001 is read as 9001 in workbooks, forms and searches', async (t) => {
   const {post, warnings, links, client, deps, unitId} = await register(t)
   const id = await post(office, '9001')
   t.is(await warnings([row(1, office, '9,001')]), '')
@@ -141,7 +141,7 @@ test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => 
     t.is((await hr.getJson(`/personnel/${list}?q=9,001`)).json().items.length, 1, list)
 })
 
-quick(test)('only commas between thousands are dropped from a number', (t) => {
+quick(test)('`plainNumber` removes commas only if they are valid thousands separators', (t) => {
   for (let number = 7; number < 1e9; number = number * 3 + 1)
     t.is(plainNumber(`${formatWithCommas(number)}.00`), String(number))
   for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(plainNumber(other), other)

@@ -13,7 +13,7 @@ const leaving = {status: 'พ้นจากราชการ', statusManner: '
 const states = async (deps: Deps, rule = probationRule) =>
   (await checkAndListRuleResults({deps}, rule, {full: true})).map(({state}) => state)
 
-test('a late evaluation stays late after probation and service end, until its date is corrected', async (t) => {
+test('a late probation evaluation remains a breach after the official passes probation or leaves, until its date is corrected', async (t) => {
   const {deps, evaluate, pass, change} = await officeWithFile(t, overdue)
   await evaluate('2026-12-02')
   t.deepEqual(await states(deps), ['late', 'due'])
@@ -51,7 +51,7 @@ test('a dated evaluation is checked against the corrected probation start, and s
   t.like(await checkAndListRuleResults({deps}, probationRule), [{state: 'late', dueOn: '2026-12-10'}])
 })
 
-test('an undated evaluation recorded after the deadline is undecided until its date is entered on the linked form', async (t) => {
+test('whether an undated evaluation entered after the deadline was on time stays undecided until its date is supplied', async (t) => {
   const {deps, owner} = await officeWithFile(t, {...overdue, probationEvaluations: '2'})
   const result = (await checkAndListRuleResults({deps}, probationRule)).find(({state}) => state === 'undecided')
   const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
@@ -60,14 +60,14 @@ test('an undated evaluation recorded after the deadline is undecided until its d
   t.deepEqual(await states(deps), ['met', 'due'])
 })
 
-test('an undated evaluation recorded before the deadline stays met after later changes', async (t) => {
+test('an undated evaluation entered before the deadline is treated as on time, even if the personnel file changes afterwards', async (t) => {
   const {deps, pass} = await officeWithFile(t, {onProbationSince: '2026-07-15', probationEvaluations: '2'})
   setToday(deps, '2027-02-01')
   await pass('2027-02-01')
   t.deepEqual(await states(deps), ['met', 'met'])
 })
 
-test('leaving the service keeps the breaches that had arisen, and creates none', async (t) => {
+test('an official’s leaving the service keeps existing probation and absence breaches, and causes no new ones', async (t) => {
   for (const [onProbationSince, absentSince, expected] of [
     ['2026-06-01', '2026-12-01', ['past']],
     ['2026-08-01', '2027-01-10', []],

@@ -43,7 +43,7 @@ type Item = {
 }
 const names = (page: {items: Item[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
 
-test('evaluations are due after 3 and 6 months, 9 when extended; the last day is still in time', async (t) => {
+test('probation evaluations are due after 3 and 6 months, and after 9 if probation is extended, and are not overdue on the due date', async (t) => {
   const {hr, deps, begun} = await house(t)
   await begun('พอดี', '2026-10-15')
   await begun('เกินวัน', '2026-10-14')
@@ -70,7 +70,7 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   t.deepEqual(await htmlProblems(text), [])
 })
 
-test('the Today page lists a few overdue evaluations by name, shows a count for more, and hides them from users who cannot draft orders', async (t) => {
+test('the Today page names officials with overdue evaluations, or shows a total if there are many, only to users who can draft orders', async (t) => {
   const {hr, as, begun} = await house(t)
   const first = async (client = hr) =>
     (await client.getJson('/'))
@@ -140,7 +140,7 @@ test('the probation calendar shows counts per unit and can be filtered by unit, 
   t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
 })
 
-test('the calendar starts a pre-filled result order for a fully evaluated official, who leaves the calendar on passing', async (t) => {
+test('the probation calendar links a fully evaluated official to a prefilled order on the outcome, and drops the official once probation is passed', async (t) => {
   const {deps, hr, begun} = await house(t)
   const official = await begun('ครบ', '2026-07-01', 2)
   const [item] = (await hr.getJson(path)).json().items
@@ -162,7 +162,7 @@ test('the calendar starts a pre-filled result order for a fully evaluated offici
   t.deepEqual(names((await hr.getJson(path)).json()), [])
 })
 
-test('starting an order that needs more details for an official opens the line form with that official selected', async (t) => {
+test('creating an order for an official, such as a reassignment, opens the form for its details with that official preselected', async (t) => {
   const {hr, begun} = await house(t)
   const official = await begun('ย้าย', '2026-07-01')
   const head = {kind: 'relocate', subject: 'ย้าย', effectiveOn: '1/2/2570', official: official.id}

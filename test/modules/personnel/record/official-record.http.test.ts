@@ -43,7 +43,7 @@ async function house(t: ExecutionContext) {
   }
 }
 
-test('the printed record lists positions and salaries by date with their orders, and states its omissions and that it is not the legal register', async (t) => {
+test('the printed service record lists positions and salaries with their dates and orders, says what it omits, and says that it is not the official record', async (t) => {
   const {hr, address: path, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521'})
   const {text} = await hr.get(path)

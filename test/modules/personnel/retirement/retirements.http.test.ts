@@ -132,7 +132,7 @@ test('filters apply equally to the list, chart, printout and export, and only re
 })
 
 quick(test)(
-  'officials born on or before 1 October retire with that year’s fiscal year, and those born later with the next',
+  'officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later',
   (t) => {
     fc.assert(
       fc.property(fc.integer({min: 0, max: 20_000}), (days) => {

@@ -36,7 +36,7 @@ async function counts(client: Client, query = '') {
   return Object.fromEntries(cards.map((card) => [card.name, Object.fromEntries(filled(card))]))
 }
 
-test('a list has the chosen columns, and is filtered by age, service and retirement day', async (t) => {
+test('a custom staff list shows the chosen columns, and can be filtered by age, years of service and retirement date', async (t) => {
   const {hr, add} = await rosterOffice(t)
   await add('กมล', {birthDate: '15/1/2515', enteredOn: '16/1/2540'})
   await add('ขจร', {birthDate: '16/1/2515', enteredOn: '15/1/2540'})
@@ -162,7 +162,7 @@ test('invalid list options are all reported at their fields, and the form keeps 
   t.deepEqual(await listed(hr, 'agency=nowhere&after=%00'), [])
 })
 
-test('statistics distinguish not recorded from none, and each count links to the officials that it counts', async (t) => {
+test('staff statistics show "not recorded" and "none" as different groups, and each number links to the matching officials', async (t) => {
   const {hr, add, other} = await rosterOffice(t)
   await add('กมล', {title: 'ว่าที่ร้อยตรี', education: ''})
   await add('ขวัญ', {title: 'นางสาว', education: 'ศศ.ม.', birthDate: '15/1/2515'}, other)
@@ -187,7 +187,7 @@ test('statistics distinguish not recorded from none, and each count links to the
   t.deepEqual(await pageProblems(await hr.get(statistics)), [])
 })
 
-test('a list longer than one batch is counted in full, and its pages neither skip nor repeat rows', async (t) => {
+test('a staff list that is loaded in several batches has the correct total, and its pages neither skip nor repeat rows', async (t) => {
   const {deps, hr, own} = await rosterOffice(t)
   const rows = Array.from({length: 1100}, (_, at) => {
     const form = newOfficialInput(at + 1, own, {title: at % 10 === 0 ? 'นาง' : 'นาย'})
@@ -208,7 +208,7 @@ test('a list longer than one batch is counted in full, and its pages neither ski
   t.deepEqual(ids, rows.flatMap(({id, title}) => (title === 'นาง' ? id : [])).sort())
 })
 
-test('a degree counts in statistics from its date, if it is higher than the free-text education', async (t) => {
+test('education statistics use a recorded degree from its award date, if it is higher than the level in the free-text education field', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const {id} = await add('กมล')
   const degree = {validFrom: '1/6/2565', educationLevel: 'master', degree: 'รัฐศาสตรมหาบัณฑิต', institution: 'มข.'}

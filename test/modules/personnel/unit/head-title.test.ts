@@ -20,7 +20,7 @@ test('a unit head’s title includes the place name of the office', (t) => {
     t.is(deriveUnitHeadTitle(unit, [post(title)]), called)
 })
 
-test('the head’s title comes from the highest managerial position, never a deputy’s, or else from a position named after the office', (t) => {
+test('a unit head’s title is taken from the unit’s highest managerial position other than a deputy, or else from a position named after the unit', (t) => {
   const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
   const posts = [post('หัวหน้าฝ่ายทะเบียน', 'อำนวยการ', 'ต้น'), post('รองเจ้าพนักงานที่ดินจังหวัด')]
   t.is(deriveUnitHeadTitle(land, [...posts, post('เจ้าพนักงานที่ดินจังหวัด')]), 'เจ้าพนักงานที่ดินจังหวัดมุกดาหาร')

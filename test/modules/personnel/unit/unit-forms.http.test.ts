@@ -23,7 +23,7 @@ for (const name of [
   '93-units-thai-kinds.csv',
   '94-units-only-new.csv',
 ])
-  once(`${name} adds two agencies to the province`, async (t) => {
+  once(`importing the file ${name} adds two agencies to the province`, async (t) => {
     const {deps, upload, id} = await importingOffice(t, 'administrator')
     t.is((await upload(path, formFile(name))).location, list)
     const units = await allUnits(deps.db)

@@ -68,7 +68,7 @@ test('a unit’s name must be unique under its parent, and its abbreviation must
   t.deepEqual(problemsOf(province, office, 'ข,สนจ.ก,จังหวัดก,,มท,agency'), [['4', 'abbreviationTwice']])
 })
 
-test('units that form a cycle of belonging or reporting are rejected', (t) => {
+test('units are rejected if their parent units or their reporting lines form a cycle', (t) => {
   t.deepEqual(problemsOf('ก,,ข,,มท,agency', 'ข,,ก,,มท,agency'), [
     ['2', 'circle'],
     ['3', 'circle'],

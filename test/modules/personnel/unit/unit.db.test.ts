@@ -87,7 +87,7 @@ test('a new unit exists from its opening date, and is immediately within the sco
   t.is((await listUnitsOnDate(deps.db, '2026-10-01')).length, 52)
 })
 
-test('a unit renamed from a day is called by its old name on the day before', async (t) => {
+test('a renamed unit keeps its old name for dates before the renaming takes effect', async (t) => {
   const {deps, named, caller, now} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, name: 'สำนักงานคลังและพัสดุ', manner: 'change' as const, since: '2026-10-01'}
@@ -243,7 +243,7 @@ test('of two concurrent moves that would put two units under each other, only on
   t.deepEqual(both.map(({status}) => status).sort(), ['fulfilled', 'rejected'])
 })
 
-test('after any sequence of moves, every unit is still reachable from the province in both unit trees', async (t) => {
+test('after any sequence of moves, every unit still descends from the province, both by parent unit and by reporting line', async (t) => {
   const {deps, units} = await office(t)
   const caller = await consoleCaller(deps)
   const some = units.slice(0, 8)

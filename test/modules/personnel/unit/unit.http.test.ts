@@ -207,7 +207,7 @@ test('the administrator can import a table of units repeatedly, and an invalid t
   t.is((await official.get('/personnel/units/import')).status, 403)
 })
 
-test('a unit is placed under another', async (t) => {
+test('the head of HR can move a unit under a different parent unit', async (t) => {
   const {named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const [{id}, parent] = [named(treasury), named(health)]

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
 import {buildRejectedRowsSheet, buildTestSheet, goodOfficial, goodRow, readTestRows} from './one-row.ts'
 
-/** For each column heading, equivalent ways to write the cell of one official. */
+/** For each column heading, several differently formatted cells that must all be parsed as the same value. */
 const styles: Record<string, Cell[]> = {
   เลขประจำตัวประชาชน: [
     '9490211126489',

@@ -40,7 +40,7 @@ const one = (number: number, ...more: Cell[]) => [
 ]
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
-test('an office named only in the title or sheet name applies to all rows, and raises a question if the two differ', (t) => {
+test('an office named only in the sheet’s title or tab name applies to all rows, and the import asks the user if title and tab disagree', (t) => {
   for (const title of [
     `บัญชีรายชื่อข้าราชการ${treasury} ปี 2570`,
     'หน่วยงาน: สนง.คลัง จ.มุกดาหาร',
@@ -150,7 +150,7 @@ test('names and dates split across several columns are joined, with or without m
     })
 })
 
-test('an unknown heading is inferred from its values if required, raises a question if optional, and is ignored if it concerns a spouse', (t) => {
+test('under an unknown heading, a required column is recognised by its values, an optional one needs the user’s confirmation, and a spouse’s column is ignored', (t) => {
   const table = sheet([
     ['ที่', 'บุคคล', 'รหัส', 'วันเกิด', 'วันบรรจุ', 'อยู่ที่', 'ติดต่อ', 'โทรศัพท์ (คู่สมรส)'],
     one(1, treasury, '0812345671', '0812345672'),
@@ -179,7 +179,7 @@ test('all rows of a table without headings are read once its date columns are id
   t.is(readTestSheets(table, {'column:officials:@D': 'birthDate', 'column:officials:@E': 'enteredOn'}).rows.length, 2)
 })
 
-test('empty cells below an office name raise one question about repeating the value above', (t) => {
+test('when cells below an office name are empty, the import asks the user once whether they mean the office above', (t) => {
   const table = sheet([[...head, 'สังกัด'], one(1, treasury), one(2), one(3)])
   t.like(openQuestions(readTestSheets(table).table), [{id: 'above:unit', rows: 2}])
   t.is(readTestSheets(table, {'above:unit': 'asAbove'}).rows.length, 3)
@@ -209,7 +209,7 @@ test('a column with both day-first and month-first dates raises a question inste
   t.deepEqual(births(readTestSheets(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
 })
 
-test('a single month-first Buddhist-era date raises a question instead of switching other columns to month-first', (t) => {
+test('one Buddhist-era date written month first makes the import ask about ambiguous date columns, instead of assuming that they are month first too', (t) => {
   t.deepEqual(asked(readTestSheets(born('5/13/2531'))), [])
   t.deepEqual(asked(readTestRows({วันเกิด: '5/13/2531'})), ['order:positionSince'])
 })
@@ -263,7 +263,7 @@ test('an office outside the uploader’s scope is reported as out of scope rathe
   t.deepEqual([reading.problems.map(({problem}) => problem.key), asked(reading)], [['listed.unit.outOfReach'], []])
 })
 
-test('a repeated unknown value raises one question with the closest match first, and questions are capped at 50', (t) => {
+test('the import asks the user once about a repeated unknown value, suggests the closest match first, and asks at most 50 questions', (t) => {
   const questions = (length: number, office: (at: number) => string) =>
     openQuestions(
       readTestSheets(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table,
@@ -275,7 +275,7 @@ test('a repeated unknown value raises one question with the closest match first,
   t.is(questions(600, (at) => `ด่าน ${at}`).length, 50)
 })
 
-test('swapped day and month in one column, or month-first dates in an ignored column, raise questions about the other date columns', (t) => {
+test('when one column, even an ignored one, seems to put the month before the day, the import asks the user about the other date columns', (t) => {
   const entered = {วันบรรจุ: {date: '2012-01-10'}, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
   const cells: Cell[] = ['25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'}]
   t.deepEqual(asked(readTestRows(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [

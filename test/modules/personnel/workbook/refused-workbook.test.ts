@@ -55,7 +55,7 @@ test('an unchanged rejected-rows workbook is rejected for the same reasons, and 
   t.true(corrected.table.remarks.every(({problem}) => problem.key === 'workbook.heading.extra'))
 })
 
-test('a second rejection replaces the earlier reason columns, even when the language changes', async (t) => {
+test('when rows are rejected a second time, their rejection-reason columns are replaced, even if the language has changed', async (t) => {
   const first = await buildRejectedRowsSheet(buildTestSheet(bad))
   const second = await buildRejectedRowsSheet(first, 'en')
   const headings = second.rows[0]!.cells.map(String)

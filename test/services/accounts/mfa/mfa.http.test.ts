@@ -101,7 +101,7 @@ test('a code works only once, even if sent twice concurrently, and 30 seconds of
   }
 })
 
-test('wrong codes trigger a delay that survives a new sign-in but does not block recovery codes', async (t) => {
+test('wrong authenticator codes block further attempts for a time, even after a new sign-in, but recovery codes keep working', async (t) => {
   const {deps, owner, pass, wait} = await factorOffice(t)
   const who = await owner()
   const code = (seconds: number) => generateTotpCode(who.key, deps.clock.now(), seconds)

@@ -66,7 +66,7 @@ test('a second-factor reset for a privileged role must be confirmed by a second 
   t.regex((await (await signIn(who)).get('/sign-in/factor')).text, /ยืนยันโดย ผู้ยืนยัน/)
 })
 
-test('the command line resets an administrator’s second factor immediately, but does not replace the second person for a privileged role', async (t) => {
+test('the command line resets an administrator’s second factor immediately, but a reset for a privileged role needs another person’s confirmation', async (t) => {
   const {deps, owner, signIn, demand, addApp} = await factorOffice(t)
   const admin = await owner(['administrator'])
   const auditor = await owner(['auditor'])

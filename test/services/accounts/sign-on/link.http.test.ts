@@ -65,7 +65,7 @@ test('the first sign-on to the governor’s account by national ID also requires
   t.is((await browser().signOn(pid)).at.pathname, '/')
 })
 
-test('an identity linked without the password loses its link, sessions and tokens when the account gets a role', async (t) => {
+test('when an account gets a role, a single sign-on identity that was linked without a password check is unlinked, and its sessions and tokens end', async (t) => {
   const {deps, client, provider, pid, unitId, browser, somchai, admin} = await setUpSignOnOffice(t)
   const his = browser()
   await his.signOn(pid)
@@ -114,7 +114,7 @@ test('signing on through the provider still requires the second factor, the firs
   }
 })
 
-test('the password is required for a second identity with a linked account’s national ID, and for relinking after unlinking', async (t) => {
+test('single sign-on asks for the account’s password if another identity with the same national ID is already linked, or was unlinked earlier', async (t) => {
   const {deps, provider, pid, browser} = await setUpSignOnOffice(t)
   const here = browser()
   const there = browser()

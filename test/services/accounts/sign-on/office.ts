@@ -31,8 +31,8 @@ export async function createSignOnAccount(
 }
 
 /**
- * Sets up an office with a test identity provider. The OIDC subject of the user `somchai` is the national ID, as it is
- * at ThaiD.
+ * Sets up an office with a test OpenID Connect provider. The provider identifies the user `somchai` by national ID in
+ * the `sub` claim, as ThaiD (the Thai government's digital ID) does.
  */
 export async function setUpSignOnOffice(t: ExecutionContext, roles: Role[] = []) {
   const deps = await testDeps(t)

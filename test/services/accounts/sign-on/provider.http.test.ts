@@ -139,7 +139,7 @@ quick(once)('the prompt defaults to `select_account` for Google, and an invalid 
 })
 
 once(
-  'when no national ID is received, the trial sign-on explains that it must be granted at registration with the provider',
+  'if the provider sends no national ID, the sign-on test page explains that the office must request that claim when registering with the provider',
   async (t) => {
     const {browser, admin} = await setUpSignOnOffice(t)
     t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)

@@ -1,5 +1,5 @@
-// The conditions that earlier releases used for the audit plan rules. They apply to input that does not state the date
-// of the act as `doneOn`.
+// The conditions that earlier Mukda releases used for the audit plan rules. They are still applied to old-format input,
+// which lacks `doneOn` (the date on which the duty was done).
 const known = (fact: string, value = true) => ({fact, operator: 'known', value})
 const within = (fact: string, params: object) => ({fact, operator: 'onOrBefore', value: {fact: 'later', params}})
 

@@ -1,5 +1,5 @@
-// The conditions that earlier releases used for the Damrongtham centre and data breach rules, before those rules
-// checked the date of each act.
+// The conditions that earlier Mukda releases used for the rules on the Damrongtham complaint centre and on data
+// breaches. Unlike the current conditions, they did not check the date of each required action.
 
 const compare = <Value>(fact: string, operator: string, value: Value) => ({fact, operator, value})
 const known = (fact: string, value = true) => compare(fact, 'known', value)

@@ -59,7 +59,10 @@ export const meetings = {
     title: 'ผลการประเมินการปฏิบัติราชการของข้าราชการ รอบที่ 2',
     proposal: 'เห็นชอบผลการประเมินตามที่เสนอ',
   },
-  /** The product proposes the titles of these items in Thai. */
+  /**
+   * The titles of the standard agenda items. Mukda already generates them in Thai, so the Thai example uses them
+   * unchanged.
+   */
   standardTitles: {
     confirmation: ({proposed}: Title) => proposed,
     resolution: ({proposed}: Title) => proposed,

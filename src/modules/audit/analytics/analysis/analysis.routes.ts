@@ -94,7 +94,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertLedgerTestable,
     fields: sampleFields,
     async widgets(data, t, ctx, {values}) {
-      // The earlier method (`side: 'all'`) is offered only when redrawing a sample that used it.
+      // Earlier releases sampled positive and negative amounts together (`side: 'all'`). Offer that option only when
+      // the user repeats a sample that was drawn that way.
       const like = await findPrefillQuery(ctx, deps, data)
       if (values ? values.side === 'all' : like && isSample(like.kind) && !like.parameters.side) return {}
       return {side: {options: ['positive', 'negative'].map((value) => ({value, label: t(`sampling.side.${value}`)}))}}

@@ -55,8 +55,9 @@ export type AnalysisParameters = {
 }
 
 /**
- * A test or sample with its parameters. `isEarlier` reproduces earlier releases, which ignored line suffixes in
- * document numbers and a test's `consults` columns.
+ * A ledger test or sample with its parameters. Set `isEarlier` to reproduce a result stored by an earlier release.
+ * Those releases did not recognise line-item suffixes in document numbers (as in `60084053 - 1`), and did not use a
+ * test's optional columns (`consults`).
  */
 export type AnalysisQuery<Kind = ResultKind> = {
   kind: Kind
@@ -79,7 +80,10 @@ export type BreakdownRow = {count: number; amount: number; drawn?: number}
 
 export type AnalysisSummary = {
   said?: Message[]
-  /** The total amount in question over all hits, including hits that are not stored. */
+  /**
+   * The total questionable amount, such as the excess over a price limit, of all items that the test flagged. It
+   * includes flagged items beyond the storage limit.
+   */
   atIssue?: number
   parts?: BreakdownRow[]
   /** How many amounts begin with 10, 11 and so on. */
@@ -111,7 +115,10 @@ export type AnalysisCoverage = {tested: number; untested: {reason: RowSkipReason
 /** The output of a ledger test. `hits` is lazy, so that the hits need not all be held in memory. */
 export type LedgerTestOutput = AnalysisSummary & {hits: Iterable<LedgerHit>}
 
-/** A stored hit. `count` and `amount` cover all its rows, while `lines` may be truncated. */
+/**
+ * A row or group of rows that a ledger test flagged, as stored with the result. `lines` may list only some of the row
+ * numbers, but `count` and `amount` cover all rows.
+ */
 export type StoredHit = Pick<LedgerHit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
 type LedgerRef = {engagementId: string; id: string}

@@ -22,8 +22,9 @@ export const atIssueMeasures: Partial<
 }
 
 /**
- * Returns a hit's amount in question: the excess or difference, or for duplicate payments all but one payment, because
- * one was owed.
+ * Returns how much of a flagged item's amount is questionable. For most tests this is the excess over a limit, or an
+ * unexplained difference. For duplicate payments it is the total minus one payment, because one payment was really
+ * owed.
  */
 export const amountAtIssue = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
   atIssueMeasures[kind] === 'repeated' ? amount - amount / count : Math.abs(Number(note?.over ?? note?.difference ?? 0))

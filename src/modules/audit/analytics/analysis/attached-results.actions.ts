@@ -89,7 +89,10 @@ export async function attachResultsToPaper(
   return paper.id
 }
 
-/** Updates the hit counts in a working paper's text, wherever the generated sentence has not been edited. */
+/**
+ * Updates the numbers of flagged items in a working paper's generated sentences. Sentences that the auditor has edited
+ * are left unchanged.
+ */
 async function updateCountsInText(
   tx: Tx,
   ledger: LedgerTable,
@@ -170,8 +173,9 @@ export async function detachResultFromPaper(
 }
 
 /**
- * Drafts a finding from one hit, or from all unexplained hits if `hit` is null. The finding cites the working papers
- * that contain the result; a new one is created if there is none.
+ * Drafts an audit finding from a ledger test result. `hit` is the number of one flagged item, or null for all flagged
+ * items that no auditor has explained. The finding cites the working papers to which the result is attached; a working
+ * paper is created if there is none.
  * @returns the finding's id
  * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if such a finding already exists
  */

@@ -48,7 +48,8 @@ export function createProcurementEncoders() {
     subject: (row: Row) => subject(row.description),
     method: (row: Row) => method(row.method),
     status: (row: Row) => status(row.status),
-    // Without a project number, use the row's position in the file, which all winning bidders from one cell share.
+    // Without a project number, identify the project by the row's position in the uploaded file. A file row that names
+    // several winning bidders becomes several ledger rows, and this keeps them in one project.
     project: ({project, place}: Row) => (isProjectNumber(String(project)) ? hashText(String(project)) : Number(place)),
   }
 }

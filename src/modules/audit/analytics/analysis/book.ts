@@ -14,11 +14,15 @@ import {createLineSorter, type LineSorter, type NumericColumnValues} from './sor
 export const procurementColumns = ['project', 'subject', 'method', 'status', ...priceFields] as const
 
 /**
- * `day`, `dueOn` and `since` (from when an item ages) are day numbers. `party`, `number`, `reference` and `series` are
- * equal where the texts mean the same, and `serial` is the running part of the number. `side` is 1 for an account
- * that should have a debit balance and -1 for a credit; `difference` is what opening, debit and credit leave
- * unexplained of the closing balance; `net` is debit less credit. `empty` and `unread` are 1 for rows with such a cell.
- * `office` counts the buyers from 0; rows that name none are one buyer.
+ * The names of the numeric columns into which a ledger is encoded for testing.
+ * - `day`, `dueOn` and `since` (the start date for ageing) are dates as day numbers.
+ * - `party`, `number`, `reference` and `series` are codes; equivalent texts get the same code.
+ * - `serial` is the sequential part of the document number.
+ * - `side` is 1 if the account should have a debit balance, and -1 for a credit balance.
+ * - `difference` is the part of the closing balance that the opening balance, debit and credit do not explain.
+ * - `net` is debit minus credit.
+ * - `empty` and `unread` are 1 if the row has an empty or unparsable cell.
+ * - `office` numbers the buying offices from 0; rows without an office share one number.
  */
 const columns = [
   'amount',
@@ -63,7 +67,10 @@ export type LedgerTest = {
    */
   consults?: readonly NumericLedgerColumn[]
   defaults?(usual: LedgerTestDefaults): Partial<AnalysisParameters>
-  /** Set if the flagged rows only locate a problem, so that summing their amounts would be meaningless. */
+  /**
+   * Set if the amounts of the flagged rows should not be totalled. For example, the rows on either side of a gap in
+   * document numbers only show where the gap is.
+   */
   unsummed?: true
   /** Returns rules for rows that the test cannot evaluate although they have all required columns. */
   skips?(book: NumericLedger, terms: AnalysisParameters): RowSkipRule[]
@@ -111,8 +118,8 @@ const float64Columns: readonly NumericLedgerColumn[] = [
 ]
 
 export function allocateNumericLedger(count: number, reads: readonly NumericLedgerColumn[]): NumericLedger {
-  // One block with room for every column: what is never written takes no memory, and so large a block goes back to the
-  // system when it is released.
+  // Allocate one buffer with room for all columns, even unused ones. Memory that is never written costs nothing, and a
+  // buffer this large is returned to the operating system when it is freed.
   const columnBytes = (count + 1) * Float64Array.BYTES_PER_ELEMENT
   const block = new ArrayBuffer(columns.length * columnBytes)
   function made(column: NumericLedgerColumn): NumericColumnValues {
@@ -161,7 +168,7 @@ export const groupAdjacentLinesByBuyer = (
   minLength = 2,
 ) => groupAdjacentLines(lines, (a, b) => office[a] === office[b] && together(a, b), minLength)
 
-/** Converts each group of lines to a hit. */
+/** Builds a ledger test's output in which each group of row numbers is one flagged item. */
 export const lineGroupsToHits = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({
   hits: found.map((lines) => ({lines})),
 })
@@ -176,7 +183,7 @@ export function haveDifferentValues(lines: Int32Array, key: NumericColumnValues)
 export const haveSameValue = (lines: Int32Array, key: NumericColumnValues): boolean =>
   lines.every((line) => key[line]! - key[lines[0]!]! === 0)
 
-/** Whether two of the rows have the same value. NaN is no value. */
+/** Returns whether any two of the rows have the same value. Missing values (NaN) never match. */
 export const haveDuplicateValue = (lines: Int32Array, of: (line: number) => number): boolean =>
   lines.length === 2
     ? of(lines[0]!) - of(lines[1]!) === 0

@@ -2,7 +2,10 @@
 import {type LedgerField, ledgerKinds} from '../ledger/ledger.ts'
 import {flagRowsWhere, type LedgerShape, type LedgerTest} from './book.ts'
 
-/** The fields that every row should have. A balance may be left empty, and so may the party of an account's line. */
+/**
+ * Lists the fields that should be filled in on every row of this ledger. Balances are not required, and neither is the
+ * counterparty in vouchers and trial balances.
+ */
 export function listExpectedLedgerFields({kind, fields}: LedgerShape): LedgerField[] {
   const filled: LedgerField[] =
     kind === 'trialBalance' ? ['account'] : ['number', 'day', kind === 'vouchers' ? 'account' : 'party', 'amount']

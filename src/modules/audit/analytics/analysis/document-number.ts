@@ -55,7 +55,10 @@ type Tokens = readonly string[]
 const isTrueForMajority = <T>(all: readonly T[], is: (each: T) => boolean): boolean =>
   all.filter(is).length * 2 > all.length
 
-/** A document's line numbers start at 0, 1 or 10, which distinguishes them from years. */
+/**
+ * The highest value at which line-item suffixes may start, as in the document number `60084053 - 1`. They start at 0, 1
+ * or 10, which distinguishes them from a year.
+ */
 const highestFirstLine = 10
 const usualLines = 10
 /**
@@ -86,7 +89,9 @@ function findSerialIndexBeforeLine(numbers: readonly Tokens[], bare: readonly To
     const areShort = lines.includes(0) || isTrueForMajority(documents, ({length}) => length <= usualLines)
     return runsBefore || (documents.length > 1 && areShort) ? place : null
   }
-  // The lines of one document are adjacent in the ledger, whereas number 7 of book 2 is far from number 7 of book 1.
+  // A suffix could be a line item of one document, or the number of a paper receipt book. Line items of one document
+  // are adjacent in the ledger, whereas receipt 7 of book 1 and receipt 7 of book 2 are far apart. Adjacent rows
+  // therefore indicate line items.
   const together = names.filter((name, index) => name === names[index - 1]).length
   return runsBefore && together * 2 >= numbers.length - documents.length ? place : null
 }

@@ -22,8 +22,9 @@ async function recordExplanationEvent(
 }
 
 /**
- * Records one explanation for several flagged items. `ids` are values returned by `hitId`.
- * @throws Refusal as `lockTestableEngagement` does; conflict if an id is not an unexplained hit of this ledger
+ * Records an auditor's explanation of why several items flagged by ledger tests are acceptable. `ids` are values
+ * returned by `buildFlaggedItemId`.
+ * @throws Refusal as `lockTestableEngagement` does; conflict if an id is not an unexplained flagged item of this ledger
  */
 export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly string[], reason: string): Promise<void> {
   await lockTestableEngagement(tx, ledger)
@@ -55,7 +56,8 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
 type Revocation = {reason: string; together: boolean | null}
 
 /**
- * Revokes the explanation of a hit. With `together`, also revokes the explanations recorded in the same action.
+ * Revokes an auditor's explanation of an item that a ledger test flagged. With `together`, also revokes the other
+ * explanations that were submitted with it.
  * @throws Refusal as `lockTestableEngagement` does; conflict if already revoked
  */
 export async function revokeExplanation(tx: Tx, ledger: LedgerTable, id: string, {reason, together}: Revocation) {

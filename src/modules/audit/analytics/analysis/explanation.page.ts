@@ -44,8 +44,9 @@ export async function describeLedgerHits(db: Reader, ledger: LedgerTable, hits: 
 }
 
 /**
- * Lists the explanations made on the ranking page for hits beyond the result's stored hits, so that those explanations
- * can be revoked too.
+ * Lists the auditors' explanations of flagged items that a result's page does not show. A large result stores only its
+ * most significant items in full, but the others can be explained from the ranking page. Listing those explanations
+ * lets users revoke them.
  */
 export async function listUnstoredHitExplanations(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
   const beyond = new Set(result.review?.explained.values())

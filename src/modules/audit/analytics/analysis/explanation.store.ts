@@ -7,7 +7,8 @@ export const hitExplanations = withEvents('hitExplanation', {
   of: 'ledgerId',
   event: 'audit.analysis',
   own: ['recordedAt', 'recordedByName'],
-  // The columns are not logged, because a single event describes all hits that were explained together.
+  // Column values are left out of the audit trail, because one audit event already describes all the flagged items that
+  // an auditor explained together.
   unlogged: 'all',
 })
 

@@ -1,5 +1,5 @@
-// Determines which hits of a result are explained. An explanation belongs to a test type and a set of rows, so it also
-// applies when the test is rerun.
+// Determines which of the items flagged by a ledger test (hits) an auditor has explained as acceptable. An explanation
+// belongs to a test type and a set of rows, so it also applies when the test is rerun.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -26,8 +26,9 @@ function buildExplanationLayers(all: readonly HitExplanationTable[], rows: numbe
 }
 
 /**
- * Adds to a result the explanations valid now or at `revision`. A hit counts as explained only if one explanation
- * covers all its rows, because a group enlarged by other parameters contains rows that no one has reviewed.
+ * Adds the auditors' explanations, as of now or of `revision`, to a ledger test result. A flagged group of rows is
+ * treated as explained only if one explanation covers all its rows. Rerunning a test with other parameters can add rows
+ * to a group, and no one has reviewed those rows.
  */
 export async function applyHitExplanations<Result extends ListedResult>(
   db: Reader,
@@ -54,8 +55,8 @@ export async function applyHitExplanations<Result extends ListedResult>(
     }
     open.hitCount += 1
     for (const line of lines) {
-      // A two-row hit never counts as an enlarged group, because two pairs of adjacent rows can share a row without
-      // forming one group.
+      // Detect a flagged group that has gained rows since it was explained. Pairs are excluded: rows 1-2 and rows 2-3
+      // can be two separate flagged items although they share a row.
       const part = lines.length > 2 && layers.find((layer) => layer[line] !== -1)
       if (part) grown.set(hitKey({lines}), all[part[line]!]!)
       if (seen[line]) continue
@@ -74,7 +75,7 @@ export const applyExplanationsToResults = <Result extends ListedResult>(
   results: readonly Result[],
 ) => Array.fromAsync(results, (result) => applyHitExplanations(db, ledger, result))
 
-/** The lines of the hits that are not explained. */
+/** Yields the ledger row numbers of each flagged item that no auditor has explained. */
 export function unexplainedHitLines(result: ReviewedResult): IteratorObject<number[]> {
   const hits: IteratorObject<number[]> = linesOfHits(result) ?? [].values()
   const {review} = result

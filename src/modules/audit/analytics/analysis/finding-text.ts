@@ -72,8 +72,8 @@ const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
   hits.reduce((sum, hit) => sum + amountAtIssue(kind, hit), 0)
 
 /**
- * Returns the amount in question over all unexplained hits when not all hits are stored, or null if it cannot be
- * determined.
+ * Returns the total questionable amount of the unexplained flagged items, for a result that was too large to store
+ * every item in full. Returns null if the total cannot be determined.
  */
 function openAtIssue(result: ReviewedResult): number | null {
   const {atIssue} = parseResultSummary(result)
@@ -83,8 +83,8 @@ function openAtIssue(result: ReviewedResult): number | null {
 }
 
 /**
- * Drafts a finding's title and condition. `hits` is either one unexplained hit or, with `isAll`, all stored unexplained
- * hits.
+ * Drafts the title of an audit finding and its description of what was found. `hits` holds the flagged items that the
+ * finding is about: a single item or, with `isAll`, all stored items that no auditor has explained.
  */
 export async function draftLedgerFindingTexts(
   db: Reader,
@@ -126,8 +126,8 @@ export async function draftLedgerFindingTexts(
 }
 
 /**
- * Builds the table of the most significant hits, as many as fit. A project above its reference price or budget takes a
- * single row of figures.
+ * Builds a finding's table of the most significant flagged items, as many as fit the length limit. A project priced
+ * above its reference price or budget is summarised in one table row.
  */
 async function buildHitTable(
   db: Reader,

@@ -12,8 +12,8 @@ import {
 /** The minimum number of amounts for the Benford test. With fewer, chance alone makes a ledger look irregular. */
 const minRowsForDigits = 1000
 /**
- * The minimum number of amounts for rating the first-two-digits test. With fewer, chance alone pushes the deviation of
- * the 90 digit pairs past the first threshold.
+ * The minimum number of amounts needed to rate how well the first two digits follow Benford's law. With fewer amounts
+ * spread over the 90 digit pairs, chance alone would cost a normal ledger the best rating.
  */
 const minRowsForPairVerdict = 5000
 const maxPairs = 5
@@ -86,8 +86,9 @@ function commonest(values: Float64Array) {
 }
 
 /**
- * Returns the main cluster among a digit pair's rows: one exact amount if at least a quarter of the rows have it, and
- * otherwise the most common order of magnitude.
+ * Among the rows whose amounts start with the same two digits, returns the largest group of similar amounts. If at
+ * least a quarter of the rows have one exact amount, those rows are returned. Otherwise the rows of the most common
+ * order of magnitude are.
  */
 function findLargestCluster({amount}: NumericLedger, lines: Int32Array): Int32Array {
   const amounts = new Float64Array(lines).map((line) => amount[line]!)

@@ -29,8 +29,8 @@ export type Locale = {lang: Lang; t: Translate}
 export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanationTable | undefined}
 
 /**
- * Numbers a result's stored hits and attaches their explanations. Explained hits keep their numbers but are listed
- * last.
+ * Numbers the items that a ledger test flagged, and attaches the auditors' explanations. Explained items keep their
+ * numbers but are listed last.
  */
 export const numberedHits = (result: ReviewedResult): NumberedHit[] =>
   parseStoredHits(result)
@@ -98,7 +98,8 @@ export const buildHitRowCells = (columns: readonly LedgerDisplayColumn[], row: L
   }))
 
 /**
- * Builds the table of the given hits with their ledger rows. `more` is the number of a hit's rows that are not shown.
+ * Builds the table of items flagged by a ledger test, each with its ledger rows. `more` is the number of an item's rows
+ * that are not shown.
  */
 export async function hitTable(
   db: Reader,
@@ -106,7 +107,8 @@ export async function hitTable(
   hits: readonly NumberedHit[],
   {lang, t}: Locale,
 ) {
-  // Show the invoice reference for duplicate payments that were graded by it.
+  // Suspected duplicate payments are rated partly by whether their invoice references match. If they have such a
+  // rating, show the reference column too.
   const isGraded = hits.some(({note}) => note?.likeness)
   const columns = listHitColumns(ledger, isGraded ? [result.kind, 'sameReference'] : [result.kind], {lang, t})
   const lines = hits.flatMap(({lines}) => lines)

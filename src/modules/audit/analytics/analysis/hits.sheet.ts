@@ -1,4 +1,4 @@
-// All hits of a result as a workbook.
+// Exports all the items that a ledger test flagged as a workbook.
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
@@ -70,8 +70,8 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
       }
       await yieldToEventLoop()
     }
-    // Write a row with the test's coverage even without hits, because an empty sheet would suggest that every row
-    // passed.
+    // If nothing was flagged, still write one row that says how many ledger rows were tested. An empty sheet would
+    // suggest that every row passed, even those that the test skipped.
     if (text !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), text]
   }
   return {
@@ -125,8 +125,9 @@ function* hitLines(hits: SheetHits) {
 }
 
 /**
- * Returns all hits of a result, rerunning the test if there were too many to store. Stored hits keep their numbers.
- * Returns null if the test now gives a different result, because a signed working paper may rely on the original.
+ * Returns all items that a ledger test flagged, and reruns the test if there were too many to store. The stored items
+ * keep their numbers. Returns null if the rerun gives a different result, because a signed working paper may rely on
+ * the original.
  */
 async function allHits(db: Reader, {ledger, result}: LedgerWithResult): Promise<SheetHits | null> {
   const stored = numberedHits(result)

@@ -101,7 +101,7 @@ export async function runLedgerAnalyses(
   return outcomes
 }
 
-/** Whether every hit is stored with all its rows. */
+/** Returns whether the stored result is complete: it holds every item that the test flagged, each with all its rows. */
 export const areAllHitsStored = ({hitCount}: {hitCount: number | null}, hits: readonly StoredHit[]): boolean =>
   hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
 
@@ -115,7 +115,7 @@ export async function summariseHits(
   const all = {hitCount: 0, rowCount: 0, amount: 0}
   const packer = createHitPacker()
   let topHits: StoredHit[] = []
-  /** The cut-off hit. Hits that rank below it cannot be among those stored. */
+  /** Only the most significant flagged items are stored. Any item that ranks below this one cannot be among them. */
   let cutOff: StoredHit | undefined
   for (const {lines, note, grade = 0} of hits) {
     packer.add(lines)

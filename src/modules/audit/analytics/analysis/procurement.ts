@@ -91,8 +91,9 @@ const splitTestColumns = ['office', 'project', 'method', 'status'] as const
 const hasDays = ({day}: NumericLedger): boolean => day.some((each) => !Number.isNaN(each))
 
 /**
- * Finds purchases that may have been split to stay under the limit. Competitive purchases and contracts of a single
- * project are ignored, because their small size avoided no procedure.
+ * Finds purchases that may have been split into smaller ones to stay under the limit for buying without competition.
+ * Purchases that went through competition anyway are ignored, and so are contracts that belong to one project, because
+ * splitting those avoids no procedure.
  */
 async function findSplitPurchases(
   book: NumericLedger,

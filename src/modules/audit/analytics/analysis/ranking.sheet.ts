@@ -40,8 +40,8 @@ export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: L
       }
       await yieldToEventLoop()
     }
-    // Write a row with the ranking's basis even without hits, because an empty sheet would suggest that every row
-    // passed.
+    // If no row was flagged, still write one row that says which tests the ranking is based on. An empty sheet would
+    // suggest that every row passed every test.
     if (ranking.lines.length === 0) yield [null, null, ...[...columns, ...tests].map(() => null), source]
   }
   return {

@@ -8,8 +8,8 @@ import {latestTestResults, type ReviewedResult} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
 
 /**
- * Returns whether a test counts in the ranking. The number gaps test does not, because it flags only the rows on either
- * side of a gap.
+ * Returns whether a test is used when ledger rows are ranked by how many tests they fail. The test for gaps in document
+ * numbers is not, because the rows that it flags are only the neighbours of a missing number.
  */
 export const isRankedTest = ({kind}: {kind: string}): boolean => kind !== 'gaps'
 
@@ -46,8 +46,8 @@ export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
 }
 
 /**
- * Adds one to the score of each row in a result's unexplained hits, and returns lookups by line. `fails` covers all
- * hits, and `hitOf` only the stored hits.
+ * Adds one point to each ledger row that this test flagged and no auditor explained. Returns two lookups by row number:
+ * `fails` says whether the row was flagged, and `hitOf` returns its flagged item if that item is stored in full.
  */
 function addResultScores(result: ReviewedResult, scores: Uint8Array) {
   const bits = new Uint8Array((scores.length >> 3) + 1)

@@ -117,7 +117,10 @@ function buildDigitPairChart(result: LedgerResultTable, t: Translate) {
 const hitsOnPage = 50
 const maxRowsPerHit = 10
 
-/** Returns the page of hits that starts at `query.after`, or the single hit numbered `query.hit` with all its rows. */
+/**
+ * Selects the flagged items to display: the page that starts at `query.after`, or the single item numbered `query.hit`
+ * with all its rows.
+ */
 export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
@@ -215,8 +218,8 @@ export function resultPage(read: ResultPageData, locale: Locale) {
 }
 
 /**
- * Creates a function that returns, for one hit or for all hits, a link to the existing finding or a button to draft
- * one, or null if neither applies.
+ * Creates a function that returns the follow-up action for one flagged item, or for the whole result. The action is a
+ * link to the audit finding already drafted from it, a button to draft a finding, or null if neither applies.
  */
 function findingButtons({engagement, ledger, result, writes, findings}: ResultPageData, t: Translate) {
   const drafts = writes && acceptsDraftFindings(engagement) && !isConsulting(engagement)

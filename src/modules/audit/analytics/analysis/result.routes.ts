@@ -245,8 +245,8 @@ async function loadOrigin(ctx: Ctx, deps: Deps) {
 }
 
 /**
- * Loads the unexplained hits that the user selected on a result's page, or the hits of the rows selected in the
- * ranking.
+ * Loads the flagged items that the user ticked in order to explain them. On a test result's page the user ticks the
+ * items themselves; on the ranking page the user ticks ledger rows, whose flagged items are then looked up.
  */
 async function loadSelectedHits(ctx: Ctx, deps: Deps) {
   const data = await loadOrigin(ctx, deps)

@@ -47,8 +47,8 @@ export const serialiseAnalysisOutcome = ({summary, hits, coverage, ...counts}: A
 })
 
 /**
- * The explanation status of a result's hits, keyed by `hitKey`. `grown` holds hits that contain more rows than were
- * explained, and `open` totals the unexplained hits.
+ * Which of a ledger test's flagged items the auditors have explained, keyed by `getFlaggedItemKey`. `grown` holds the
+ * items that have gained rows since they were explained. `open` holds the totals of the unexplained items.
  */
 type Review = {
   explained: ReadonlyMap<string, HitExplanationTable>
@@ -57,7 +57,10 @@ type Review = {
 }
 export type ReviewedResult<Result = LedgerResultTable> = Result & {review?: Review}
 
-/** Returns a key that identifies a hit within its result, even if the hit's `lines` are truncated. */
+/**
+ * Returns a key that identifies a flagged item within its test result. The key uses the first row number and the row
+ * count, so it is the same whether or not `lines` was truncated for storage.
+ */
 export const hitKey = ({lines, count}: LedgerHit & {count?: number}): string => `${lines[0]}-${count ?? lines.length}`
 
 /**
@@ -120,7 +123,8 @@ export function describeAnalysis(ledger: LedgerTable, {kind, parameters}: Analys
 type ResultCounts = ReviewedResult<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
 /**
- * Returns the result without its total amount, for places where the total could be mistaken for the amount in question.
+ * Returns a test result without the total amount of its flagged rows. Use this where readers could mistake that total
+ * for the questionable amount, which may be only the excess over a limit.
  */
 export const withoutTotalAmount = ({review, ...result}: ResultCounts): ResultCounts => ({
   ...result,

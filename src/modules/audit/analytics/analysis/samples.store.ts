@@ -31,8 +31,8 @@ export async function buildSampleQuery(
 }
 
 /**
- * Decides whether to sample positive, negative or all amounts. Unless the user chose, a seed used before keeps its
- * earlier choice, so that it reproduces the same sample.
+ * Decides whether to sample positive, negative or all amounts. The user's choice comes first. Otherwise, if an earlier
+ * sample used the same random seed, that sample's choice is reused, so that the seed selects the same rows again.
  */
 async function resolveSampleSide(
   db: Reader,

@@ -13,9 +13,10 @@ declare module '#core' {
 }
 
 /**
- * One run of a test, or one sample. `hitCount` is null until the job has ended; from then on the row never changes.
- * `rowCount` and `amount` are those of all rows hit, while `hits` may hold only the largest. `parameters`, `summary`,
- * `hits` and `coverage` are JSON. The results of earlier versions get their `coverage` from a job after the upgrade.
+ * One run of a ledger test, or one sample. `hitCount` is the number of flagged items; it is null until the job has
+ * ended, and afterwards the row never changes. `rowCount` and `amount` cover all flagged rows, while `hits` may hold
+ * only the largest items. `parameters`, `summary`, `hits` and `coverage` are JSON. For results from earlier releases, a
+ * job fills in `coverage` after the upgrade.
  */
 export type LedgerResultTable = AuditRecordedColumns & {
   id: string
@@ -29,14 +30,18 @@ export type LedgerResultTable = AuditRecordedColumns & {
   amount: number | null
   summary: Json<AnalysisSummary> | null
   hits: Json<StoredHit[]> | null
-  /** The packed line numbers of all hits, set if `hits` is truncated. Earlier releases did not store them. */
+  /**
+   * The compressed row numbers of all flagged items. Set only if there were too many items to store in `hits`. Earlier
+   * releases did not store this.
+   */
   packedHits: string | null
   coverage: Json<AnalysisCoverage> | null
 }
 
 /**
- * Links a finding to its origin: one `hit` of a result (numbered from 1), one `line` of the ranking, or all hits of a
- * result if both are null.
+ * Links an audit finding to the ledger test result from which it was drafted. `hit` is the number (from 1) of a single
+ * flagged item, and `line` is the number of a ledger row chosen on the ranking page. If both are null, the finding
+ * covers all of the result's flagged items.
  */
 export type LedgerFindingTable = {findingId: string; resultId: string; hit: number | null; line: number | null}
 

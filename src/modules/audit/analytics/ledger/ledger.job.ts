@@ -131,7 +131,8 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
 }
 
 function validateParsedLedger({reading, fields, pieces}: ParsedLedger): CellProblem[] {
-  // The table's columns are unknown while a question about its title is unanswered.
+  // The import may have asked the user a question about the table's title. Until it is answered, the columns are
+  // unknown, so missing amount columns are not reported.
   const isWaiting = reading.sheets.length === 0 && openQuestions(reading).length > 0
   if (reading.problems.length > 0 || isWaiting) return reading.problems
   const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')

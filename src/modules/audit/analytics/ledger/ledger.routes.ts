@@ -100,7 +100,8 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     }),
     check: (input, {entry: ledger}) => validateLedgerReconciliation(input, ledger),
     run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
-      // Confirmation cannot be undone, so any import choices that the user drafted must have been applied first.
+      // Confirming a ledger cannot be undone. Refuse if the user has changed answers to the import's questions but the
+      // file has not yet been parsed again with them.
       if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
       return confirmLedger(tx, ledger, {...input, version})
     },

@@ -133,7 +133,7 @@ const contributions: Record<string, LedgerField[]> = {
   closingCredit: ['amount'],
 } satisfies Record<Exclude<LedgerImportField, LedgerField>, LedgerField[]>
 
-/** The fields of a row to which a column contributes. */
+/** Returns the fields of a ledger row that are filled from a given column of the uploaded file. */
 const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
 
 /**
@@ -251,8 +251,8 @@ const legalForm =
   /^(?:บริษัท|บจก|บมจ|ห้างหุ้นส่วน(?:จำกัด|สามัญ)?|หจก|หสม|ร้าน|นางสาว|นาง|นาย|นส)|(?:จำกัด)?(?:มหาชน)?(?:สำนักงานใหญ่)?$|co(?:mpany)?(?:ltd|limited)$/g
 
 /**
- * Creates a function that numbers parties, ignoring spacing and legal form, so that `หจก. ก ข` and `ห้างหุ้นส่วนจำกัด
- * กข` get the same number.
+ * Creates a function that assigns a numeric id to each counterparty name. Spacing and the legal form are ignored, so
+ * `หจก. ก ข` and `ห้างหุ้นส่วนจำกัด กข` (the short and full forms of 'limited partnership') get the same id.
  */
 function partyNumbers(): (name: string) => number {
   const byName = new Map<string, number>()

@@ -47,11 +47,14 @@ export type LedgerTable = AuditRecordedColumns & {
 }
 
 /**
- * `line` counts from 1 without gaps, in the order of the file; `place` is the row in the file (`decodeRowPosition`). `party` is the
- * payee, contractor, borrower or vehicle, and `partyNo` is the same for all writings of its name. In a trial balance
- * `amount` is the closing balance; it and `opening` are negative on the credit side, while `debit` and `credit` are as
- * posted, without that sign. A cell that could not be read is null, and `unread` has its text by field, as JSON.
- * `budget`, `referencePrice` and `projectPrice` are those of a whole project, repeated beside each of its contracts.
+ * One row of an imported ledger.
+ * - `line` numbers the rows from 1 without gaps, in file order. `place` is the row's encoded position in the file (see
+ * `decodeRowPosition`).
+ * - `party` is the payee, contractor, borrower or vehicle. `partyNo` is the same for all spellings of one name.
+ * - In a trial balance, `amount` is the closing balance. `amount` and `opening` are negative for a credit balance,
+ * while `debit` and `credit` are stored as posted.
+ * - A cell that could not be parsed is null, and `unread` holds its original text by field, as JSON.
+ * - `budget`, `referencePrice` and `projectPrice` apply to a whole project, and are repeated on each of its contracts.
  */
 export type LedgerRowTable = {
   ledgerId: string

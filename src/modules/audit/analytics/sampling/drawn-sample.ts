@@ -78,7 +78,8 @@ async function fromLedger(
   const amountName = amountField(getLedgerShape(ledger))
   const {parts, population, fullFrom, said: remarks} = parseResultSummary(result)
   const coverage = describeResultCoverage(ledger, result, t)
-  // Samples from earlier releases have no `population`. Their monetary unit samples state the total in a remark.
+  // Samples stored by earlier releases have no `population`. For their monetary unit samples, the population's total
+  // amount is read from the values of the result's first remark.
   const total = population?.amount ?? Number(remarks?.[0]?.values?.total)
   const count = coverage.tested ?? coverage.rows
   return {

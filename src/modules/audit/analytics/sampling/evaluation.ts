@@ -34,8 +34,8 @@ const applies = ({sheet}: SampleExamination, item: TickSheetItem) =>
   getItemTick(sheet, item).marks.some((mark) => mark !== 'na')
 
 /**
- * Returns whether the sample is evaluated by item count. A sample that favours large amounts supports conclusions only
- * about the share of money, not the share of items.
+ * Returns whether the sample's error rate is measured in items rather than in money. If large amounts were more likely
+ * to be drawn, the sample can show what share of the money is wrong, but not what share of the items.
  */
 const countsItems = ({sample, sheet}: SampleExamination) => sheet.measure === 'attribute' && sample.kind === 'random'
 
@@ -147,8 +147,9 @@ function project(
   const precision = byMoney ? 0 : calculateSamplingPrecision(sheet.confidence, errors)
   const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const
   if (precision === null) return {...figures, upper: null}
-  // Use at least the Stringer bound, because a sample without errors has no variance and its precision alone would
-  // imply certainty.
+  // Never report less than the Stringer bound (a conservative upper error limit). `precision` is derived from the
+  // variance of the errors, so for a sample without errors it is zero, which would wrongly claim that the population
+  // has no errors.
   const bound = Math.max(projected + precision, stringer)
   const ifAllOthersWrong = found + total - worth(sample.items)
   return {...figures, upper: Math.ceil(Math.max(projected, Math.min(bound, ifAllOthersWrong)))}

@@ -62,8 +62,8 @@ export function sampleSize(measure: SamplingMeasure, params: SizeParams): number
 }
 
 /**
- * Finds the smallest sufficient size of an attribute sample. Searches upwards instead of bisecting, because a size may
- * be enough although the next size, which expects one more deviation, is not.
+ * Finds the smallest sufficient size of an attribute sample. A binary search would not work: the expected number of
+ * deviations rises in whole steps, so size n can be sufficient while n + 1 is not. The search therefore counts upwards.
  */
 function attributeSize(last: number, {confidence, tolerable, expected, population, expectedDeviations}: SizeParams) {
   const risk = 1 - confidence / 100
@@ -105,7 +105,10 @@ export const upperErrorRates = {
 export const upperErrorCount = (confidence: number, n: number, k: number, population: number): number =>
   bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + epsilon) - 1
 
-/** The Stringer bound, as a share of the book value. Understatements do not lower it. */
+/**
+ * Calculates the Stringer bound, the upper error limit of a monetary unit sample, as a share of the book value. Each of
+ * the `taints` is an item's error divided by its book value. Understatements (negative taints) are ignored.
+ */
 export function stringerRate(
   confidence: number,
   n: number,

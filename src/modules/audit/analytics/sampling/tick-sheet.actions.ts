@@ -65,8 +65,9 @@ export async function lockTickSheet(tx: Tx, ref: SheetRef, version: number | nul
 type SampleInPaper = {paper: {tickSheets: string | null}; samples: readonly DrawnSample[]; sample: DrawnSample}
 
 /**
- * Finds the tick sheet that the setup form starts from: the sample's own, or else the working paper's latest sheet for
- * the same ledger, so that no row is examined twice.
+ * Finds the tick sheet (a sample's checks and their results) that prefills the setup form. If the sample has none yet,
+ * the working paper's latest sheet for the same ledger is used, so that rows drawn in both samples need not be examined
+ * again.
  */
 export const findStartingTickSheet = ({paper, samples, sample}: SampleInPaper) =>
   findTickSheet(paper, sample.key) ??
@@ -112,8 +113,8 @@ const setupPayload = ({title, checks, measure, confidence, tolerable, bookValue}
 })
 
 /**
- * Saves test results in a tick sheet. Each row holds validated values of `tickItemFields`, with the item's number as
- * `key`.
+ * Saves the auditor's results for sampled items in a tick sheet. Each row holds validated values of
+ * `buildSampleItemFields`, with the item's number as `key`.
  * @returns how many items changed
  */
 export async function saveTicks(
@@ -214,7 +215,8 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
   if (!evaluation) throw conflict(`sampling.obstacle.${findEvaluationObstacle(locked)}`)
   if (isTickSheetConcluded(sheet)) throw conflict('sampling.problem.concluded')
   const name = locked.samples.length > 1 ? [sheet.title] : []
-  // Normalise the texts as the working paper's form does, so that they still match after that form is saved.
+  // Normalise the generated texts in the same way as the working paper's edit form does. Otherwise saving that form
+  // would alter them, and they could no longer be found and replaced when the sheet is concluded again.
   const texts = {
     result: cleanLines(
       [

@@ -116,7 +116,8 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
     ...editFormOptions('import'),
     fields: {file: tableUploadField('paper.sample.file', maxSampleItems)},
     check(_, read, ctx) {
-      // Check the permission here, because the workbook is stored for its preview before any action checks the sender.
+      // Check the edit permission now. The uploaded workbook is stored for the import preview before the import action
+      // runs its own permission check.
       assertCanEditPapers(read, ctx)
       return []
     },

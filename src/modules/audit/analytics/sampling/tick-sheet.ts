@@ -15,7 +15,7 @@ export type TickMark = (typeof tickMarks)[number]
 export type Tick = {marks: (TickMark | null)[]; book: number | null; audited: number | null; note: string | null}
 
 export type TickSheet = {
-  /** Identifies the sample: `ownSampleKey`, or the id of the ledger test result that drew the sample. */
+  /** Identifies the sample: `workingPaperSampleKey`, or the id of the ledger test result that drew the sample. */
   key: string
   title: string
   checks: string[]

@@ -3,7 +3,10 @@ import {proposerActions} from '#services/approvals'
 import {exportHitsJob, exportRankingJob} from '../../analytics/analysis/analysis.ts'
 import {exportFindingsJob} from '../../follow-up/finding/board/board.ts'
 
-/** The roles of an audited agency: its head confirms what its contact prepares. */
+/**
+ * The roles that head an audited agency. The head confirms the responses that the agency's contact person prepares for
+ * the auditors.
+ */
 const auditeeRoles = ['unit-head', 'head-of-office', 'auditee-contact'] as const
 export const agencyHeadRoles = ['unit-head', 'head-of-office'] as const
 

@@ -18,7 +18,10 @@ const atReportSchema = z.object({
 })
 export type FactsAtReport = z.infer<typeof atReportSchema>
 
-/** A report that was recorded from paper has only some of the facts. */
+/**
+ * Parses the JSON snapshot of compliance data that was saved when an engagement's report was submitted. All fields are
+ * optional, because only some are known for a report that was issued on paper and entered later.
+ */
 export const readFactsAtReport = frozenJsonReader(
   'facts at report',
   atReportSchema.partial().extend({onPaper: z.boolean().optional()}),
@@ -31,15 +34,17 @@ export type FactsAtReportInput = {
   /** The impairments to independence of the team's members. */
   impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]
   /**
-   * Whether the report discloses how the work was reviewed when no colleague was available. A disclosed self-check does
-   * not count as self-review.
+   * Whether the report discloses that no colleague was available to review the working papers, and how they were
+   * checked instead. If so, papers that their author checked are not counted as breaches of the rule against
+   * self-review.
    */
   disclosed: boolean
 }
 
 /**
- * Calculates an engagement's compliance facts from its current records. Only impairments that bar an auditor need
- * disclosure. In a consulting engagement, the advice counts as the conclusion.
+ * Calculates, from an engagement's current records, the data that compliance rules check. An undisclosed impairment of
+ * independence is counted only if it is serious enough to bar the auditor from the work. For a consulting engagement,
+ * the advice takes the place of the conclusion.
  */
 export const calculateFactsAtReport = ({
   engagement,

@@ -4,7 +4,10 @@ import {forbidden, orNotFound} from '#lib'
 import {isTeamMember} from '../team/team.store.ts'
 import {visibleEngagement} from './engagement.store.ts'
 
-/** Names the engagement as the record whose history shows changes to one of its documents. */
+/**
+ * Builds the subject fields of an audit event, so that a change to one of an engagement's documents appears in the
+ * engagement's history.
+ */
 export const engagementRecord = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: 'Engagement',
   subjectId: id,

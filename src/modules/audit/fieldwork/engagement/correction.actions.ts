@@ -43,7 +43,8 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
     // Only an approval recorded from paper can be corrected. An on-screen signature already has the correct date.
     programmeApprovedOn: approval?.signedOn ?? null,
     signer: approval?.name ?? null,
-    // A start date recorded from paper is corrected in its paper entry instead, because that entry shows the date too.
+    // If the start of fieldwork was entered later from a paper document, this form does not offer its date. The
+    // 'recorded from paper' entry shows the same date, so the date is corrected there.
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
     draftLetter: findStepDistribution(sent, 'draft-report')?.letter ?? null,
   }
@@ -54,8 +55,8 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
 }
 
 /**
- * The step dates that must be in chronological order. The programme's approval date is exempt, because the compliance
- * rules judge an approval that is out of order.
+ * The dates of an engagement's stages that must be in chronological order. The work programme's approval date is not
+ * included: a late approval may really have happened, so it is accepted and left to the compliance rules.
  */
 const orderedDays = Object.values(dateColumnByState).filter((name) => name !== 'programmeApprovedOn')
 
@@ -130,8 +131,9 @@ export const engagementCorrection = engagements.correction({
       await insertSignOff(tx, {...approval, note: reason}, signed)
       await recordProgrammeSigner(tx, deps, row, signed.name, signed.signedOn)
     }
-    // A letter is generated from the current records, so archive a new version only if those records have not otherwise
-    // changed since it was sent.
+    // Correcting a letter's number or date archives a new copy of the letter, generated from the current data. Do this
+    // only if the rest of that data is unchanged since the letter was sent; otherwise the copy would differ from what
+    // the agency received.
     const isDraftCurrent = row.state === 'response' && (await listIssuedFindingEditions(tx.db, row.id)).length === 0
     const isNoticeCurrent = row.startedOn === null && !(await compareNotifiedDates(tx.db, row))?.isMoved
     for (const [paper, letter, sentOn, template] of [
@@ -158,7 +160,8 @@ async function updateDependentDates(
   for (const [state, name] of Object.entries(dateColumnByState))
     if (next[name] && next[name] !== row[name])
       await recordEngagementStep(tx, row.id, state as EngagementState, next[name], reason)
-  // The notice names the team as of its date, so backdate the team's start along with the notice.
+  // The audit notice lists the auditors who were on the team on the notice's date. If that date is moved earlier, move
+  // their joining dates too, or the notice would list no one.
   if (next.notifiedOn && next.notifiedOn < (row.notifiedOn ?? '')) {
     const team = await listTeamMemberships(tx.db, row.id)
     if (team.every(({fromDay}) => fromDay >= (row.notifiedOn ?? '')))

@@ -101,8 +101,8 @@ const isSubjectToChecks =
   }
 
 /**
- * Returns a function that tests whether an engagement was in the approved plan on its start date or, if it has not
- * started, on the given date.
+ * Returns a function that tests whether an engagement was part of the approved annual plan. The plan is checked as of
+ * the day fieldwork started, or as of the given date if fieldwork has not started.
  */
 async function loadApprovedPlanCheck(db: Reader, rows: readonly EngagementRow[]) {
   const unitIds = [...new Set(rows.flatMap(({planId, unitId}) => (planId ? unitId : [])))]

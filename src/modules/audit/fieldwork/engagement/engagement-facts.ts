@@ -4,8 +4,8 @@ export const engagementFactsSubject: Subject = {
   name: 'engagement',
   label: {th: 'งานตรวจสอบ', en: 'audit engagement'},
   facts: {
-    // The law does not require this fact. The rules use it to exempt consulting engagements from duties that apply only
-    // to assurance.
+    // No law requires an engagement's `kind` to be recorded. Compliance rules need it to exempt consulting engagements
+    // from duties that apply only to assurance audits.
     kind: {
       type: 'text',
       values: ['assurance', 'consulting'],

@@ -96,8 +96,8 @@ const onTeam = `exists (select engagement_member.id from engagement_member
   where engagement_member.engagement_id = engagement.id and official_id = ? and to_day is null)`
 
 /**
- * Builds recursive SQL that lists a unit's fiscal years by jumping through the index. The embedded database would
- * otherwise read every engagement, while the database server skips by itself.
+ * Builds recursive SQL that lists a unit's distinct fiscal years with one index lookup per year. A plain `distinct`
+ * would make the embedded database read every engagement. The database server makes this optimisation itself.
  */
 const yearsSkipScanSql = (index: string) => `select year from (
   with recursive years (year) as (
@@ -117,8 +117,9 @@ const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_i
   join plan_item on plan_item.edition_id = plan_edition.id
   left join engagement as opened on opened.plan_item_id = plan_item.lineage_id and opened.state <> 'cancelled'`
 /**
- * The SQL condition for approved plan items that have no engagement. Excludes carried-over audits from outside the
- * plan, which are open under their own id, and items that a later plan carries over or drops.
+ * The SQL condition for items of the approved plan that have no engagement yet. Two kinds of item are excluded: those
+ * that a later plan carries over or drops, and those that continue an unplanned audit from an earlier year, whose
+ * engagement exists but is not linked by `planItemId`.
  */
 const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
   and plan_edition.state = 'approved' and opened.id is null
@@ -210,8 +211,8 @@ function engagementsBefore(
 }
 
 /**
- * Lists earlier engagements carried over into the year's plan, which count as that year's work. A cancelled engagement
- * of a plan item is excluded, because the item counts as unopened again.
+ * Lists the engagements of earlier years that were carried over into this year's plan. A planned engagement that was
+ * cancelled is excluded, because its plan item is then listed again as not yet started.
  */
 export const listCarriedOverEngagements = (db: Reader, ability: Ability, filter: EngagementFilter) =>
   engagementsBefore(db, ability, filter, true)

@@ -130,7 +130,10 @@ export async function matrixSheet(deps: Deps, read: EngagementWithFile, withFind
   }
 }
 
-/** Gives the audit unit, the agency and the team the names that they bore when the programme was approved. */
+/**
+ * Replaces the current names of the audit unit, the agency and the team members with the names they had when the work
+ * programme was approved.
+ */
 async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWithFile) {
   const day = findProgrammeApproval(file)?.signedOn ?? engagement.programmeApprovedOn
   const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, day)

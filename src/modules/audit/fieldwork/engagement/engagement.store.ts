@@ -85,7 +85,10 @@ const withPlanYear = (db: Reader, id: string) =>
     )
     .where('engagement.id', '=', id)
 
-/** Whether an engagement came from a plan and is in no plan that is in force. */
+/**
+ * Returns whether an engagement was opened for an item of an annual plan, but no currently approved plan includes that
+ * item any more.
+ */
 export async function isDroppedFromPlan(db: Reader, id: string): Promise<boolean> {
   const row = await withPlanYear(db, id).executeTakeFirst()
   return row !== undefined && row.planItemId !== null && row.planYear === null

@@ -73,6 +73,9 @@ export function hasReachedState(engagement: Pick<EngagementTable, 'kind' | 'stat
 /** An unmet condition that blocks an engagement's next step, with a link to the page where it can be resolved. */
 export type EngagementBlocker = {message: Message; href: string}
 
-/** Names the work of an engagement within a Thai sentence. Most titles already begin with the verb, which is not repeated. */
+/**
+ * Turns an engagement's title into a Thai phrase meaning 'audit of …', for use within a sentence. Most titles already
+ * begin with the verb (by default ตรวจสอบ, 'to audit'), and those are returned unchanged.
+ */
 export const formatAuditWorkPhrase = (title: string, verb = 'ตรวจสอบ'): string =>
   title.startsWith(verb) ? title : `${verb}เรื่อง ${title}`

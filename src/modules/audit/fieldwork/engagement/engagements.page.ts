@@ -54,7 +54,7 @@ type EngagementsPageData = FilterContext & {
   carried: (ListedEngagement & {carriedFrom: number})[]
   agencies: ReadonlyMap<string, Agency>
   years: number[]
-  /** The reader is a peer from outside the unit. */
+  /** True if the user is a peer reviewer from outside the audit unit. */
   outside: boolean
   unopened: UnopenedPlanItem[]
   leads: boolean

@@ -122,8 +122,8 @@ export const isReportSent = ({engagement, small}: EngagementFile): boolean =>
   isReportedOnPaper(engagement) || small.distribution.some(({whoName}) => whoName === 'report')
 
 /**
- * Whether a scanned report may be recorded, skipping the remaining preconditions. Allowed only for an audit that was
- * recorded from paper and has no findings in Mukda.
+ * Returns whether the final report may be entered as a scan, skipping the remaining workflow checks. This is allowed
+ * only during fieldwork, for an audit with a sign-off that was given on paper and with no active findings in Mukda.
  */
 export const mayReportFromPaper = ({engagement, signOffs, findings}: EngagementFile): boolean =>
   engagement.state === 'fieldwork' &&

@@ -39,7 +39,8 @@ export async function formatAuditPeriod(
   }))
   const plannedOn = slots.reduce((last, {placedOn}) => (placedOn > last ? placedOn : last), notifiedOn ?? '')
   const since = startedOn !== null && startedOn < plannedOn ? startedOn : plannedOn
-  // Keep days that were entered after they had passed, because they record work that took place.
+  // Keep a scheduled period that was already in the past when it was entered. Such a period records work that took
+  // place, not a plan that was missed.
   const valid = slots.filter(({toDay, placedOn}) => toDay >= since || toDay < placedOn)
   const days = (valid.length > 0 ? valid : slots).flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null

@@ -1,4 +1,5 @@
-// Gives each serious finding and each referral to the governor its own compliance result.
+// One engagement can have several serious findings, and several matters to report to the governor. This file lists them
+// as separate occurrences, so that compliance rules check each one individually.
 import type {Occurrence} from '#core/rules'
 import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'
@@ -7,7 +8,10 @@ import type {EngagementFacts} from './engagement-facts.store.ts'
 export const reportDeadlineRule = 'comptroller-general/audit-report-within-two-months'
 export const seriousFindingRule = 'comptroller-general/serious-finding-reported-at-once'
 
-/** For each kind of referral, its rule and the names of its two dates in that rule. */
+/**
+ * For each type of matter that auditors must refer to the governor: the compliance rule, the name of the date on which
+ * the duty arises (`from`), and the name of the date on which it is met (`done`).
+ */
 export const referralDuties = [
   {
     kind: 'obstruction',

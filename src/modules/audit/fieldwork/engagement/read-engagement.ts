@@ -87,8 +87,9 @@ export async function readEngagementFile(
 }
 
 /**
- * Cuts off team memberships and schedule slots at each auditor's last day in the unit. Everyone has a retirement date,
- * so a membership is cut only if that day is before the work ends.
+ * Shortens team memberships and scheduled periods so that they end on each auditor's last day in the audit unit. Every
+ * auditor has such a day, if only a distant retirement, so a membership is shortened only if that day comes before the
+ * engagement's work ends.
  */
 async function truncateAtDeparture(
   db: Reader,

@@ -14,8 +14,9 @@ export const rescheduleLetterPath = (id: string): string => `${engagementPath(id
 export const rescheduleLetterKind = 'audit-new-days'
 
 /**
- * Compares the scheduled audit dates with the dates last notified to the agency. Returns null if no notice was issued.
- * The archived `periods` are keyed by distribution entry, so a letter whose entry was withdrawn is ignored.
+ * Compares the currently scheduled audit dates with the dates that the agency was last told. Returns null if no audit
+ * notice was issued. `periods` holds the dates announced by each rescheduling letter, keyed by the letter's entry in
+ * the distribution list. A letter whose entry was withdrawn is ignored.
  */
 export async function compareNotifiedDates(db: Reader, engagement: EngagementTable) {
   const {id, notifiedOn} = engagement

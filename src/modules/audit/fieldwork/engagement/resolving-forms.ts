@@ -39,7 +39,10 @@ export async function engagementResolvingForm(
   return href ? {href, isAllowed, role: 'chief-auditor'} : null
 }
 
-/** Finds the form for a fact that the report has not frozen yet. */
+/**
+ * Finds the form in which to fix a failed compliance check before the report is submitted. After submission, the
+ * checked data is frozen.
+ */
 async function findFactForm(
   engagement: EngagementRow,
   fact: string,
@@ -51,7 +54,8 @@ async function findFactForm(
   const paper = (await listWorkingPaperStates(context.deps.db, [engagement.id])).find((each) =>
     fact === 'workingPapersUnreviewed' ? each.state !== 'reviewed' : isSelfReviewed(each),
   )
-  // This section has the button to sign or to review, or else says who can review.
+  // Link to the working paper's signatures section, which has the button to sign or review it, or else says who can
+  // review it.
   return paper ? `${workingPaperPath(paper)}#signatures` : null
 }
 
@@ -89,8 +93,9 @@ async function formPath(engagement: EngagementRow, context: ResolvingFormContext
 }
 
 /**
- * Returns the path of the form that resolves an impairment, normally by removing the auditor from the team. The chief
- * audit executive's own impairment is disclosed instead, unless it concerns the one-year cooling-off period.
+ * Returns the path of the form that resolves an impairment of an auditor's independence, normally by removing the
+ * auditor from the team. For the chief audit executive, it is the form to disclose the impairment, unless the
+ * impairment falls under the one-year cooling-off rule.
  */
 async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: ResolvingFormContext) {
   const today = clock.today()

@@ -1,4 +1,6 @@
-// Chooses the serious finding that an office's own rules see, because those rules check a single pair of dates.
+// Compliance rules written by an office can check only one pair of dates per engagement: when a serious finding was
+// noted and when it was reported. If there are several serious findings, this file picks the most delayed one for those
+// rules.
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 
 export type SeriousFinding = {id: string; notedOn: Day; reportedOn: Day | null}

@@ -119,8 +119,8 @@ export async function cancelEngagement(
 }
 
 /**
- * Cancels the engagements that a newly approved plan version drops. An engagement whose fieldwork has ended in the
- * meantime stays open, because its report is still required.
+ * Cancels the engagements that a newly approved version of the annual plan no longer includes. An engagement whose
+ * fieldwork has already ended stays open, because its report is still required.
  */
 export async function cancelDroppedEngagements(tx: Tx, edition: PlanEditionTable): Promise<void> {
   for (const {lineageId, reason} of await listDroppedAudits(tx.db, edition.id)) {

@@ -89,7 +89,8 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     ],
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
-      // A work programme that was signed before the notice takes effect with the notice.
+      // A work programme cannot take effect before the agency is notified of the audit. If the programme is already
+      // signed, activate it now.
       await activateProgrammeIfReady(tx, {id})
     },
     flash: 'engagement.said.notified',

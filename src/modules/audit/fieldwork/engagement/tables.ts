@@ -174,7 +174,10 @@ export type ImpairmentTable = AuditRecordedColumns & {
   disclosedOn: string | null
   disclosureLetter: string | null
   safeguard: string | null
-  /** Set if the impairment was entered by mistake. The row is kept, because access to its history depends on it. */
+  /**
+   * The reason for withdrawal, set if the impairment was entered by mistake. The row is not deleted, because the audit
+   * trail shows a record's events only to users who can read its row.
+   */
   withdrawnReason: string | null
   version: number
 }
@@ -199,7 +202,10 @@ export type AuditorKinTable = AuditRecordedColumns & {
   agencyId: string
   post: string | null
   endedOn: string | null
-  /** Set if the relative was entered by mistake. The row is kept, because access to its history depends on it. */
+  /**
+   * The reason for withdrawal, set if the relative was entered by mistake. The row is not deleted, because the audit
+   * trail shows a record's events only to users who can read its row.
+   */
   withdrawnReason: string | null
   version: number
 }

@@ -57,7 +57,10 @@ export const buildControlGapsView = ({engagement, matrix, findings}: EngagementF
         })),
       }
 
-/** Lists the figures of the report's Thai sentence on risks and controls, for a reader without Thai. */
+/**
+ * The report summarises the numbers of risks and controls in a Thai sentence. This lists the same numbers with
+ * translated labels, for users of the English interface.
+ */
 function describeCounts(matrix: EngagementFile['matrix'], t: Translate): string {
   const byResult = Map.groupBy(matrix, reportedControlStatus)
   const counts = (['no-control', 'effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const).flatMap(

@@ -65,13 +65,13 @@ export const matrixRowLink = (row: MatrixRow, t: Translate) => ({
   standing: controlStatusBadge(row, t),
 })
 
-/** The findings on a row that were not withdrawn. */
+/** Lists the audit findings linked to a row of the risk and control matrix, except withdrawn findings. */
 export const listMatrixRowFindings = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
   findings.filter(({id, state}) => findingIds.includes(id) && state !== 'withdrawn')
 
 /**
- * Lists the caveats that the report adds to a control gap: linked findings that were retracted, and a change made after
- * the draft report.
+ * Lists the notes that the audit report adds to a missing or ineffective control. A note is added for each linked
+ * finding that was withdrawn after being issued, and another if the matrix row changed after the draft report.
  */
 export const listGapCaveats = (row: MatrixRow, findings: readonly FindingTable[], t: Translate): string[] => [
   ...listRetractedRowFindings(row, findings).map(({number}) => t('matrix.retracted', {number})),

@@ -83,8 +83,8 @@ const markChangedAfterDraft = ({today}: Tx, {draftIssuedOn}: EngagementTable, ch
   changed && draftIssuedOn !== null ? {afterDraftOn: today} : {}
 
 /**
- * Returns a row's list of authors, as JSON, with the actor added. An author of the matrix cannot approve the work
- * programme.
+ * Returns a matrix row's list of authors, as JSON, with the current user added. Authors are tracked because no one who
+ * wrote part of the matrix may approve the work programme.
  */
 const addAuthor = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
   JSON.stringify([...new Set([...matrixRowAuthorIds(row), ...(actor.accountId === null ? [] : [actor.accountId])])])
@@ -229,8 +229,8 @@ export async function unlinkFindingFromMatrixRow(
 }
 
 /**
- * Drafts a finding from a matrix row: the control becomes the criteria, the test result the condition, and the risk the
- * effect.
+ * Drafts an audit finding from a row of the risk and control matrix. The control becomes the finding's criteria (what
+ * should be), the test result its condition (what was found), and the risk its effect.
  * @returns the finding's id
  * @throws Refusal as `addFinding`
  */

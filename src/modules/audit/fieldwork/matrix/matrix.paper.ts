@@ -66,8 +66,9 @@ export function matrixBlocks(
 }
 
 /**
- * Returns a row's status as the report states it. A control without a result is 'unrecorded' instead of 'open', because
- * no result will follow and it is unknown whether the control was tested.
+ * Returns a control's status as printed in the audit report. A control without a test result is 'unrecorded' rather
+ * than 'open' (awaiting a test). No result can be added after the report, and Mukda cannot tell whether the control was
+ * tested.
  */
 export function reportedControlStatus(row: MatrixRow) {
   const status = matrixControlStatus(row)
@@ -79,8 +80,9 @@ export const countRisks = (matrix: readonly MatrixRow[]): number =>
   new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
 
 /**
- * Summarises in Thai how many risks and controls there are, with their test results. Also names the rows recorded as
- * effective after the draft report, so that no gap disappears unexplained.
+ * Summarises in Thai the numbers of risks and controls and their test results. It also names the controls that were
+ * rated effective only after the draft report, so that readers can see why a weakness in the draft is missing from the
+ * final report.
  */
 export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
   const count = (status: MatrixControlStatus | 'unrecorded') =>

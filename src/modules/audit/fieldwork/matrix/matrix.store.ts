@@ -83,8 +83,9 @@ export async function unlinkProcedure(
 }
 
 /**
- * An earlier engagement with its matrix. `same` is what it shares with the current engagement ('thing' means the
- * auditable area), labelled by the message `matrix.earlier.<same>`.
+ * An earlier engagement with its risk and control matrix. `same` says why it is offered: it has the same auditable area
+ * ('thing'), title or agency as the current engagement, or the user chose it. The labels are the messages
+ * `matrix.earlier.<same>`.
  */
 export type EarlierMatrix = EarlierEngagement & {same: 'thing' | 'title' | 'agency' | 'chosen'; matrix: MatrixRow[]}
 

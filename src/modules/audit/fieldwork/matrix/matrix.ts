@@ -107,8 +107,9 @@ export const listRetractedRowFindings = ({findingIds}: MatrixRow, findings: read
   findings.filter((each) => findingIds.includes(each.id) && isFindingRetracted(each))
 
 /**
- * Whether a row's adverse test result may rely on a retracted finding. Such a result must be recorded again before the
- * report is submitted.
+ * Returns whether a control was rated failed or partly effective, and a finding linked to it was later withdrawn after
+ * being issued. The rating may have depended on that finding, so it must be recorded again before the report is
+ * submitted.
  */
 export const isTestResultInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
   (row.result === 'failed' || row.result === 'in-part') && listRetractedRowFindings(row, findings).length > 0

@@ -11,7 +11,10 @@ declare module '#core' {
   }
 }
 
-/** A risk with one control and its test, in a matrix as well as in the library. `control` is null where there is none. */
+/**
+ * The fields shared by a row of a risk and control matrix and an entry of the library: a risk, one control for it, and
+ * how to test that control. `control` is null if the risk has no control.
+ */
 export type MatrixRowContent = {
   subject: string
   objective: string

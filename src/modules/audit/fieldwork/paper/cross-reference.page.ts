@@ -27,8 +27,8 @@ type CurrentRecord = {
 }
 
 /**
- * Builds the list of records cross-referenced with a working paper or finding, or with the paper's evidence. In the
- * last case, `through` names that piece of evidence.
+ * Lists the records that are cross-referenced with the current working paper or finding. References made to one of the
+ * working paper's evidence files are included, and `through` then names that file.
  */
 export function buildCrossReferenceItems(
   {references, ends}: CrossReferencePageData,

@@ -30,8 +30,8 @@ export const findEvidenceByHash = (db: Reader, engagementId: string, sha256: str
     .executeTakeFirst()
 
 /**
- * Checks that none of an agency's files is used as evidence, because working papers refer to such files without copying
- * them.
+ * Asserts that none of these files from an audited agency is used as evidence, before they are deleted. Working papers
+ * refer to the original file and keep no copy.
  * @throws Refusal invalid at `wrongScans`
  */
 export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
@@ -47,7 +47,10 @@ export type AgencySentFile = {
   storedAt: string
   storedByName: string
   origin: NonNullable<EvidenceTable['origin']>
-  /** The document that was asked for, or the title of the finding. */
+  /**
+   * What the agency sent the file for: the name of the document that the auditors requested, or the title of the
+   * finding that it responds to.
+   */
   about: string
   engagementId: string | null
   engagementTitle: string | null

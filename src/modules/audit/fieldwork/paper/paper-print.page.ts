@@ -57,7 +57,10 @@ export function buildWorkingPaperPrint(read: WorkingPaperDetails, unitName: stri
   }
 }
 
-/** The two signatures that are valid now, or blank lines to sign by hand. */
+/**
+ * Builds the printed signature blocks of the working paper's preparer and reviewer. A block without a currently valid
+ * sign-off is a blank line to sign by hand.
+ */
 function signatureLines({paper, evidence, signatures}: WorkingPaperDetails) {
   const now = serialiseSignedPaperContent(paper, evidence)
   return (['preparer', 'reviewer'] as const).map((role) => {

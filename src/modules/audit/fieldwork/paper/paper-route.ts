@@ -12,7 +12,10 @@ import {workingPaperPath} from './working-paper.ts'
 export const papersRoute = `${engagementsPath}/:id/papers`
 export const paperRoute = `${papersRoute}/:paperId`
 
-/** Gives the audit unit and the agency the names that they bore when the preparer signed the working paper. */
+/**
+ * Replaces the current names of the audit unit and the audited agency with the names they had when the preparer signed
+ * the working paper.
+ */
 export async function withNamesAtSigning(deps: Deps, read: WorkingPaperDetails) {
   const day = read.paper.state === 'draft' ? null : read.paper.preparedOn
   const {unit: unitName} = await loadOfficeNames(deps, deps.db, read.engagement.unitId, day)

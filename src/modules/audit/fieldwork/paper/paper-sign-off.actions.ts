@@ -91,7 +91,8 @@ export async function reviewWorkingPaper(
     tx.actor.accountId,
   )
   if (method === null) throw forbidden('paper.problem.noWay')
-  // The 'review' permission excludes the paper's preparers, so a self-check requires the 'work' permission instead.
+  // In a self-check ('second-look'), an auditor reviews their own working paper. Authors never have the 'review'
+  // permission on their own paper, so the 'work' permission is required instead.
   tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
   if (method === 'second-look' && paperSelfCheckItems.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
@@ -174,7 +175,10 @@ async function lockOpenNote(tx: Tx, paper: WorkingPaperTable, noteId: string, ve
   return row
 }
 
-/** Answers a note. The answer can be changed until the note is cleared. */
+/**
+ * Saves the answer to a reviewer's note on a working paper. The answer can be changed until the note is marked as
+ * resolved.
+ */
 export async function answerReviewNote(
   tx: Tx,
   engagementId: string,
@@ -188,7 +192,10 @@ export async function answerReviewNote(
   await reviewNotes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')
 }
 
-/** Clears a note whose answer suffices: done by whoever wrote the note or by another reviewer, never by a preparer. */
+/**
+ * Marks a review note as resolved. The note's author or another reviewer may do this, but not the people who prepared
+ * the working paper.
+ */
 export async function clearReviewNote(
   tx: Tx,
   engagementId: string,

@@ -24,8 +24,9 @@ function withValidatedCount(
 }
 
 /**
- * Defines the import of a population from the workbook column with this heading, or from the first column if `heading`
- * is empty. Import choices are saved separately for each heading.
+ * Defines how a sample's population is imported from a workbook: from the column with this heading, or from the first
+ * column if `heading` is empty. The import's name includes the heading, so that answers saved for one column are not
+ * applied to another.
  */
 export const populationForm = (heading: string): TableForm => ({
   name: `population:${wordKey(heading)}`,

@@ -73,7 +73,8 @@ export async function drawWorkingPaperSample(
 }
 
 /**
- * Carries a tick sheet over to a redrawn sample. The sample may only grow, so that all recorded results are kept.
+ * Keeps the recorded test results (the tick sheet) when a sample is drawn again. The new sample must include every item
+ * of the old one, so that no result is lost.
  * @throws Refusal conflict: the new sample lacks an item of the old sample
  */
 function extendedSheet(paper: WorkingPaperTable, sample: Sample) {

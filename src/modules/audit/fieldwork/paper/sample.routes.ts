@@ -30,8 +30,8 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     }),
     view: 'audit/paper/sample',
     check(input, file, ctx) {
-      // Check the permission here, because the workbook may be stored for import questions before any action checks the
-      // sender.
+      // Check the edit permission now. If the import has questions for the user, the uploaded workbook is stored before
+      // the sampling action runs its own permission check.
       assertCanEditPapers(file, ctx)
       return [...checkPopulation(input), ...validateSamplingPlan(input)]
     },

@@ -52,7 +52,10 @@ function drawRandom(count: number, size: number, below: (limit: number) => numbe
   return drawn.sort((a, b) => a - b)
 }
 
-/** Every `count / size`-th item, starting within the first interval. Uses whole numbers only, so nothing is rounded. */
+/**
+ * Draws a systematic sample: items at a fixed interval of `count / size`, from a random start within the first
+ * interval. Integer arithmetic avoids rounding errors.
+ */
 const drawByInterval = (count: number, size: number, begin: number): number[] =>
   Array.from({length: size}, (_, step) => Number((BigInt(begin) + BigInt(step) * BigInt(count)) / BigInt(size)) + 1)
 

@@ -6,8 +6,8 @@ import type {SignOffTable} from '../engagement/tables.ts'
 type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 'signedOn' | 'recordedAt'>
 
 /**
- * Stores the actor's sign-off with the signed content or, if `paperSignature` is given, a signature made on paper. The
- * caller records the event on the signed record.
+ * Stores the current user's sign-off together with the content that was signed. If the document was signed by hand and
+ * is entered later, `paperSignature` gives the actual signer and date. The calling code must record the audit event.
  */
 export const insertSignOff = (
   {db, actor, today, now}: Tx,

@@ -49,7 +49,8 @@ export const listActivePeerReviewers = (db: Reader, engagementId: string, day: D
     .execute()
 
 /**
- * Returns the ids of the officials linked to the given accounts. Needed because one person may have had two accounts.
+ * Returns the ids of the officials who own the given accounts. One person may have had two accounts, so the rule
+ * against reviewing one's own work must compare officials as well as accounts.
  */
 export async function listLinkedOfficialIds(db: Reader, accountIds: readonly string[]): Promise<string[]> {
   if (accountIds.length === 0) return []

@@ -38,7 +38,10 @@ export type WorkingPaperTable = AuditRecordedColumns & {
   ledgerResults: string | null
   /** The tick sheets, which hold the test results for each sampled item, as JSON. */
   tickSheets: string | null
-  /** Corrections after the report, as JSON. No signature covers them. */
+  /**
+   * Corrections added to the working paper after the audit report was submitted, as JSON. They are not part of the
+   * signed content.
+   */
   addenda: string | null
   workDone: string | null
   result: string | null

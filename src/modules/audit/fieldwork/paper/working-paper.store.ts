@@ -13,8 +13,9 @@ export const workingPapers = entity('workingPaper', {
   name: buildNameLookup('workingPaper', ({reference, title}) => `${reference} ${title}`),
   page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
   as: {title: 'paperTitle'},
-  // Left out of the audit trail's changes: ids and the sort key, values that events record by name or as a summary, and
-  // what the event's type, actor and date already show.
+  // These columns are not logged as field changes in the audit trail. Some are internal (ids and the sort key). Others,
+  // such as the procedure and the sample, are logged separately as a name or summary. The status and signers are
+  // already shown by each event's type, user and date.
   unlogged: [
     'engagementId',
     'referenceKey',
@@ -87,7 +88,7 @@ export const listWorkingPaperEvidence = (db: Reader, paperId: string): Promise<E
 export const listReviewNotes = (db: Reader, paperId: string): Promise<ReviewNoteTable[]> =>
   db.selectFrom('reviewNote').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
 
-/** The procedures of the programme, to choose from in the form of a paper. */
+/** Lists the procedures of an engagement's work programme, as options for the working paper form. */
 export const procedureChoices = (db: Reader, engagementId: string) =>
   db
     .selectFrom('auditProcedure')

@@ -88,8 +88,9 @@ export type AttachedResult = {
   title: string
   sha256: string
   /**
-   * The revision of the ledger's explanations when the result was attached. Absent if none of the result's flagged
-   * items had an explanation.
+   * Auditors can explain the items that a ledger test flagged, and each change to those explanations gets a revision
+   * number. This is the revision at the time the result was attached. Absent if none of its flagged items had been
+   * explained.
    */
   revision?: number
 }
@@ -112,7 +113,10 @@ export const readSignedContent = frozenJsonReader<AcceptedBy<typeof signedConten
   signedContentSchema,
 )
 
-/** What a signature covers, as JSON: the whole text, the sample as drawn, and hashes of results, ticks and evidence. */
+/**
+ * Serialises, as JSON, the content of a working paper that a signature covers: all its text, the drawn sample, and the
+ * hashes of its ledger test results, sample test sheets and evidence files.
+ */
 export function serialiseSignedPaperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
   const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
   const sample = parseStoredSample(paper.sample)

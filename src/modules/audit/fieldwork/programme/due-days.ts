@@ -43,9 +43,9 @@ function listDaysInSpan({fromDay, toDay}: DateSpan): Day[] {
 }
 
 /**
- * Spreads the due dates of procedures evenly over the period, ending on its last day. `before` holds each procedure's
- * original due date. The original order is kept, procedures with the same date stay together, and undated procedures
- * follow one by one.
+ * Assigns new due dates to copied procedures, spread evenly over the period and ending on its last day. `before` holds
+ * the original due dates, which decide the order. Procedures that shared a date still share one. Procedures that had no
+ * date come last, one after another.
  */
 export function spreadDueDates(
   before: readonly (Day | null)[],

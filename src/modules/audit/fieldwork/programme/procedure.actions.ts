@@ -83,8 +83,8 @@ export async function changeProcedure(
 }
 
 /**
- * Returns the change that adds the actor to a procedure's authors, if its text has changed. A new assignee or due date
- * does not count.
+ * Returns the column update that adds the current user to a procedure's authors, if the user changed its text. Changing
+ * only the assignee or due date does not make the user an author.
  */
 function authorChanges(tx: Tx, before: AuditProcedureTable, input: ProcedureTexts): Partial<AuditProcedureTable> {
   const {accountId} = tx.actor
@@ -193,7 +193,8 @@ export async function appendProceduresFromSource(
 }
 
 /**
- * Copies the procedures of the previous engagement without their populations, which have to be stated anew.
+ * Copies the work programme procedures of the previous related engagement. Each procedure's population (the set of
+ * items to examine) is left empty, because it differs for every audit.
  * @throws Refusal not-found: there is no previous engagement
  */
 export async function copyEarlierProgramme(tx: Tx, engagementId: string): Promise<void> {

@@ -48,8 +48,8 @@ export function assertEngagementOpen(engagement: EngagementRow): void {
 }
 
 /**
- * Like `assertCanWorkOnEngagement`, but accepts a closed or cancelled engagement, so that the form's action can respond
- * with a conflict.
+ * Checks that the user may work on the engagement. Unlike `assertCanWorkOnEngagement`, it does not reject a closed or
+ * cancelled engagement. The form's action rejects that later, with a conflict error instead of 'forbidden'.
  */
 export function assertOnTeam(ctx: Ctx, deps: Deps, read: EngagementWithFile): EngagementWithFile {
   const reader = getPageReader(ctx, deps)

@@ -79,7 +79,7 @@ export async function reviewProgramme(
 }
 
 /**
- * Returns the programme to its authors with a reason. Open to the same people as the approval.
+ * Sends the work programme back to its authors with a reason. Anyone who may approve the programme may do this.
  * @throws Refusal as `reviewProgramme`
  */
 export async function returnProgramme(tx: Tx, id: string, {note, content}: ProgrammeReturnInput): Promise<void> {

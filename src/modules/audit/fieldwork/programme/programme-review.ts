@@ -94,8 +94,8 @@ export function requireReviewMethod(
   if (method) return method
   if (accountId === null || !params.preparerIds.includes(accountId)) throw forbidden('programme.problem.notReviewer')
   const second = listReviewMethodStatuses(params).find((found) => found.way === 'second-look')
-  // An author who only has to wait for a self-check is given the date. Other authors may never approve their own
-  // programme.
+  // If no other reviewer exists, an author may review their own work programme after a waiting period. If that wait is
+  // the only obstacle, the error states when it ends. Otherwise the author is simply forbidden.
   if (second?.reason.key === 'reviewWay.closed.tooEarly') throw new Refusal('conflict', second.reason)
   throw forbidden('programme.problem.ownProgramme')
 }

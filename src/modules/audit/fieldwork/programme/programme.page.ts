@@ -153,7 +153,8 @@ const canTakeEffect = (file: EngagementFile, {today}: PersonalReader): boolean =
   listEngagementBlockers('programme-approved', file, today).length === 0
 
 /**
- * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
+ * Builds the notice about the work programme's approval status. It is shown if the reviewer sent the programme back, if
+ * the programme changed after signing, or if it is signed but not yet in effect.
  */
 export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalReader, 'today' | 't'>) {
   const state = programmeState(file)

@@ -40,7 +40,10 @@ export const currentProgrammeContent = ({procedures, matrix}: Omit<SignableProgr
 const listApprovals = ({signOffs}: SignableProgramme): SignOffTable[] =>
   signOffs.filter(({subject, role}) => subject === 'programme' && role === 'reviewer')
 
-/** The valid approval. Undefined if the programme was never approved, or changed since. */
+/**
+ * Finds the approval sign-off that matches the work programme's current content. Returns undefined if the programme was
+ * never approved or has changed since.
+ */
 export function findProgrammeApproval(signed: SignableProgramme): SignOffTable | undefined {
   const now = currentProgrammeContent(signed)
   return listApprovals(signed).findLast(({content}) => content === now)

@@ -24,7 +24,8 @@ export async function loadProgrammeReviewParams(db: Reader, file: EngagementFile
   const auditors = all.filter(({officialId}) => officialId === null || !barred.has(officialId))
   return {
     auditors,
-    // Include the official ids, because one person may have had two accounts.
+    // Identify the authors by official id as well as account id, so that someone with a second account cannot review
+    // their own work.
     preparerIds: [...authorIds, ...(await listLinkedOfficialIds(db, authorIds))],
     peers: await listActivePeerReviewers(db, engagement.id, today),
     preparedOn: findProgrammeSubmission(file)?.signedOn ?? null,

@@ -32,8 +32,8 @@ export async function findReportSentToAgency(db: Reader, id: string) {
   if (!engagement || !decisionId) return undefined
   // Also match the recipient in the archived letter, because the agency may have been renamed since.
   const archived = await loadLastEditionModel<{sentTo: string}>(db, coveringLetter.name, id)
-  // Ids increase with time, so an entry with an id below the decision's belongs to an earlier version. Emails without a
-  // letter number are recorded as '-'.
+  // Skip entries made before the governor's decision, which belong to an earlier version of the report; ids are ordered
+  // by time, so they can be compared. Also skip emails without a letter number, which are stored as '-'.
   return (await listDistributions(db, id)).find(
     (entry) =>
       entry.paper === 'report' &&
@@ -121,11 +121,15 @@ export const coveringLetter: DocumentTemplate = {
     const isDraft = !(await findReportSentToAgency(db, id))
     return {record: engagementRecord(engagement), href: coveringLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
   },
-  // Nothing is left to archive: reports sent before this template existed had a letter that the office wrote itself.
+  // `unkept` lists past documents that still need archiving, and there are none. Before this template existed, offices
+  // wrote the covering letter outside Mukda.
   unkept: async () => [],
 }
 
-/** Returns the signature lines of whoever decided on the report, or none if that person can no longer sign on the day. */
+/**
+ * Returns the covering letter's signature block, which names the person who decided on the audit report. It is empty if
+ * that person no longer has the authority to sign on the letter's date.
+ */
 async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day: Day): Promise<string[]> {
   const step = (await listDecisionSteps(db, decisionId)).findLast(({state}) => state === 'done')
   if (!step) return []

@@ -89,8 +89,8 @@ export const distributionWithdrawal = distributions.withdrawal({
 })
 
 /**
- * Archives the covering letter if the distribution entry that gives its number has changed. Sending copies to other
- * recipients does not affect the letter.
+ * Archives the report's covering letter when its number or date may have changed. Both come from the distribution entry
+ * for the audited agency, so entries for other recipients are ignored.
  */
 async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {
   const entry = await findReportSentToAgency(tx.db, id)

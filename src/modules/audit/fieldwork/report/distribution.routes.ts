@@ -147,8 +147,8 @@ export const resolveUsualRecipients = (
 ): string[] => usual.map((name) => (name === auditeePlaceholder ? agencyName : name))
 
 /**
- * Returns the usual recipients who have not received a document yet. Matches by prefix, because their names omit the
- * province.
+ * Returns the default recipients to whom a document has not been sent yet. Names are matched by prefix, because the
+ * default list omits the province's name that a recorded recipient may end with.
  */
 const notYetReceived = (named: readonly string[], received: readonly string[]): string[] =>
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))

@@ -38,8 +38,8 @@ export const allRecipients = ({recipients, others}: {recipients: string[]; other
 ]
 
 /**
- * Finds the distribution entry that was created by issuing the notice or the draft report. That entry is corrected
- * through the engagement's step, not separately.
+ * Finds the distribution entry that was created automatically when the audit notice or the draft report was issued.
+ * That entry cannot be edited directly; it changes when the engagement's dates and letter numbers are corrected.
  */
 export const findStepDistribution = (
   rows: readonly DistributionTable[],

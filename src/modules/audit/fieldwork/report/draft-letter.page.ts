@@ -90,7 +90,8 @@ function letterBody(
   gaps: DocumentBlock[],
 ) {
   const due = engagement.responseDueOn
-  // The time to respond runs from the letter's date, so a draft leaves both days to be written in by hand.
+  // The response deadline is calculated from the letter's date. An unissued letter has no date yet, so both dates are
+  // left blank to be written in by hand.
   const dueDay = engagement.draftIssuedOn ? due && formatDay(due, 'th', 'long') : '.'.repeat(32)
   return shippedBody({
     kind: 'draft-report',

@@ -1,5 +1,5 @@
-// Applies the governor's orders to findings. A finding has a single due date (`dueOn`), which an order sets through a
-// follow-up step.
+// Applies the orders that the governor gave on an audit report to the findings that they concern. An order changes a
+// finding's due date (`dueOn`) by adding an entry to the finding's follow-up history.
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
@@ -40,8 +40,8 @@ export async function applyOrdersToFindings(
 }
 
 /**
- * Undoes the effect of a wrongly recorded decision on the findings. Ids increase with time, so the decision's follow-up
- * steps have ids above `decisionId`.
+ * Undoes the changes that a wrongly recorded decision of the governor made to findings. Ids are ordered by time, so the
+ * follow-up entries that the decision created have ids greater than `decisionId`.
  */
 export async function revertOrdersOnFindings(tx: Tx, rows: FindingTable[], decisionId: string): Promise<void> {
   for (const {id} of rows) {

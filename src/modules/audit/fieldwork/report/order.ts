@@ -34,8 +34,9 @@ export async function calculateOrderEffectOnFinding(
   const day = days.at(-1) ?? (setter && isOrderStep(setter) ? unordered : null) ?? null
   // Ignore a due date that had already passed when the order was signed.
   const hasPassed = days.length > 0 && days.every((each) => each < (onDay ?? ''))
-  // A granted extension takes precedence over an order that is merely repeated, or that was signed before the extension
-  // but recorded later.
+  // An order must not cancel a deadline extension by accident. The extension stays in force if the order only repeats
+  // an earlier order's date, or if the order was signed before the extension was granted but entered in Mukda
+  // afterwards.
   const isRepeated = day === earlier.at(-1)?.newDueOn && !own.some(({writtenDay}) => writtenDay === day)
   const newDueOn = hasPassed || isRepeated ? null : day
   const isOvertaken = onDay && setter && setter.onDay > onDay && (finding.dueOn ?? '') > (newDueOn ?? '')
@@ -44,9 +45,11 @@ export async function calculateOrderEffectOnFinding(
 }
 
 /**
- * Combines each order with the status of its findings, described in `about`. `day` is the order's due date, or null if
- * all its findings are closed or have another due date. `isDone` is true if all its findings were closed after the
- * order.
+ * Adds to each of the governor's orders the current status of the findings that it concerns.
+ * - `about` describes those findings.
+ * - `day` is the order's due date, or null if it no longer applies because every finding is closed or has a different
+ * due date.
+ * - `isDone` is true if all the findings were closed after the order was given.
  */
 export function ordersWithFindings(
   db: Reader,

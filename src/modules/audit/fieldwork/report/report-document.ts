@@ -127,8 +127,9 @@ export async function auditOriginBlocks(db: Reader, engagement: EngagementTable)
 }
 
 /**
- * Builds the parts of the report that the team can still change while it awaits a decision. Agency responses are
- * excluded, so that a late response cannot delay the report.
+ * Builds the sections of the report whose source data the audit team can still edit after submission. They are compared
+ * with the submitted report to detect changes. Agency responses are excluded, so that a late response cannot delay the
+ * governor's decision.
  */
 export const correctableReportBlocks = (file: EngagementFile): DocumentBlock[] => [
   ...typedBlocks(file.engagement.scope),
@@ -256,8 +257,8 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
 }
 
 /**
- * Builds the numbered orders, each as one paragraph unless it was entered as several. Agencies are named only if some
- * order is for an agency other than the auditee.
+ * Builds the report's numbered list of orders for the governor to give. Each order is one paragraph, unless its text
+ * has several. If all orders are addressed to the audited agency, the agency's name is left out.
  */
 export async function reportOrderBlocks(
   db: Reader,

@@ -8,7 +8,10 @@ import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
 
-/** Summarises the submitted version. Answers that arrived after submission are left to `lateAnswerPanels`. */
+/**
+ * Summarises the audit report as it was submitted. Agency responses that arrived later are not included;
+ * `loadLateResponsePanels` shows them.
+ */
 export async function summariseReport(db: Reader, engagementId: string, t: Translate): Promise<Fact[]> {
   const engagement = await engagementById(db, engagementId)
   const [report] = await listEngagementReports(db, engagementId)

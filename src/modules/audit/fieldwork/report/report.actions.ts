@@ -80,13 +80,14 @@ export async function saveReportOrder(
   const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   const found = await listEngagementFindings(tx.db, engagementId)
-  // A closed agency is accepted if it has findings: they stay with it after a merger, and its successor is responsible
-  // for both finding and order.
+  // An order may name a closed agency if that agency has findings in this audit. After a merger, findings still refer
+  // to the old agency, and its successor must act on both the findings and the order.
   if (agency.closedOn !== null && !found.some(({agencyId}) => agencyId === agency.id))
     throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
   const before = orderId === null ? null : await reportOrders.locked(tx, orderId, null, {reportId})
-  // Rewording an overdue order must not force a new due date.
+  // A due date in the past is normally rejected. When a decided report is amended, an unchanged date is accepted, so
+  // that an overdue order can be reworded without extending its deadline.
   const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
   if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
@@ -128,8 +129,8 @@ export async function proposeEngagementReport(
   const body = await buildEngagementReportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
   const document = await applyOfficeWording(tx.db, body, engagementId)
   await engagementReports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
-  // An amended report must meet the same preconditions, but the compliance rules keep the dates and facts of the first
-  // report.
+  // An amended report must pass the same checks as the first one. The engagement's submission date and compliance
+  // snapshot are not updated, so compliance rules continue to judge the first submission.
   if (engagement.reportDecidedOn !== null) {
     const blocks = listEngagementBlockers('final-report', file, tx.today)
     if (blocks.length > 0) throw stepBlockedRefusal(blocks)
@@ -285,7 +286,7 @@ export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> 
       await findings.change(tx, row, {state: 'responded'}, 'decision-undone')
 }
 
-/** Whether the report was sent out, or one of its findings amended, since that instant. */
+/** Returns whether the report has been distributed, or one of its findings amended, since the given time. */
 async function isUsedSince({db}: Tx, id: string, since: string): Promise<boolean> {
   const uses: {recordedAt: string}[] = await listReportDistributions(db, id)
   for (const finding of await listEngagementFindings(db, id))

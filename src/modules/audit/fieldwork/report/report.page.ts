@@ -141,7 +141,10 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
   }
 }
 
-/** Builds the report page for a report recorded from paper. It shows only the paper entry and its scan. */
+/**
+ * Builds the page for an audit report that was issued on paper and entered later. Mukda does not have the report's
+ * text, so the page shows only the entered details and the scan.
+ */
 export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
   ...pageHead(reader.t('report.one'), ...reportParentCrumbs(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),

@@ -94,8 +94,8 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
 }
 
 /**
- * Builds the report's subject line without repeating a verb that starts the engagement's title. If a version was
- * already submitted with the repeated verb, that wording is kept.
+ * Builds the report's subject line. If the engagement's title already starts with the verb 'audit', the verb is not
+ * added again. If an earlier version of the report was submitted with the verb doubled, that wording is kept.
  */
 async function reportTitle(db: Reader, engagement: EngagementRow): Promise<string> {
   const {id, title} = engagement

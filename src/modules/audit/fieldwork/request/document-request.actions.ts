@@ -112,8 +112,8 @@ export async function deliverRequestedDocuments(
 }
 
 /**
- * Withdraws a recorded delivery, so that the request is pending again and can itself be withdrawn. The agency's files
- * stay attached.
+ * Undoes the record that an agency delivered the requested documents. The request becomes pending again, and auditors
+ * can then also withdraw the request. Any files that the agency sent stay attached.
  */
 export const deliveryWithdrawal = documentRequests.withdrawal({
   parent: lockEngagementForRequests,

@@ -141,7 +141,8 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
 
 function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
   const at = (name: string, key: string) => [problemAt(rowField(name, id), key)]
-  // Reject input for a finding that is left for later, because that input would not be saved.
+  // If the user chose to decide on this finding later, nothing is saved for it. Report an error if they also entered
+  // text, an amount or files, so that the input is not silently lost.
   if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
   return [
     ...(words === null ? at('words', 'form.required') : []),

@@ -24,8 +24,8 @@ export async function composeActions(
       await action()
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      // After a validation error, ignore other refusals. They may result from the failed action, and would hide its
-      // error.
+      // Once one action has failed validation, later actions may be refused only as a consequence. Ignore such
+      // refusals, so that the user sees the original validation error.
       if (error.kind !== 'invalid' && problems.size === 0) throw error
       for (const {field, message} of error.problems) {
         const problem = {field: fieldOf(field), message}
@@ -37,8 +37,8 @@ export async function composeActions(
 }
 
 /**
- * Returns the engagement's version after the actions run so far. The version that the user saw is checked before the
- * first action.
+ * Reads the engagement's current row version. In a form that runs several actions, each action increments the version,
+ * so the next one needs the new value. The version that the user submitted is checked once, before the first action.
  */
 export const currentEngagementVersion = async (tx: Tx, id: string): Promise<number> =>
   (await engagements.locked(tx, id, null)).version

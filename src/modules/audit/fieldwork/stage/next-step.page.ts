@@ -20,8 +20,8 @@ import {programmePreparerIds, programmeState} from '../programme/programme-revie
 const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion', 'noReport']
 
 /**
- * For each step, the unmet preconditions that the step's own form resolves. They are not listed, because their links
- * would lead users to the separate forms instead.
+ * For each combined form, the unmet preconditions that submitting the form will resolve. The engagement's page does not
+ * list these, because their links would send users to the individual forms instead of the combined one.
  */
 const blockersResolvedByStep: Record<string, string[]> = {
   preparation: ['noObjectives', 'noScope', 'noLead'],

@@ -43,8 +43,8 @@ export const currentAndFutureMembers = ({small}: EngagementFile, today: string) 
   small.member.filter((member) => isActiveOnOrAfter(member, today))
 
 /**
- * Whether an auditor has scheduled days on or after `day`. Days that passed before the audit was notified must be
- * scheduled again.
+ * Returns whether an auditor is scheduled for this audit on or after `day`. Earlier scheduled days are ignored: if they
+ * passed before the agency was notified, the auditor needs new dates.
  */
 export const hasScheduledDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
   slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
@@ -68,8 +68,8 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
         const hasDays = (each: string) =>
           hasScheduledDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
         const lastDayOf = await loadLastServiceDayLookup(tx.db, team)
-        // Skip existing members who leave the unit before the audit, because this form cannot remove them from the
-        // team.
+        // Do not schedule days for team members who will have left the audit unit before the audit starts. This form
+        // cannot remove members, so an error about them could not be fixed here.
         const leavesBefore = (each: string) =>
           file.small.member.some(({who}) => who === each) &&
           isAfterLastServiceDay(lastDayOf(each, file.engagement.unitId), fromDay)
@@ -118,8 +118,8 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
 }
 
 /**
- * Schedules an auditor's days. The first attempt accepts no warnings, so that a rejected form shows all warnings,
- * including those already ticked.
+ * Schedules an auditor's days. It first tries as if the user had accepted no scheduling warnings, which yields the
+ * complete list of warnings. If the form is shown again, it can then include those that the user has already ticked.
  */
 async function scheduleAuditorDays(
   tx: Tx,

@@ -126,8 +126,8 @@ function agencyRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Saves the response to one finding. A prepared response that the agency's head leaves unchanged is only confirmed, so
- * that it keeps its author's name.
+ * Saves the agency's response to one finding. If a staff member drafted the response and the agency's head submits it
+ * unchanged, the draft is confirmed rather than replaced, so that it still names its author.
  */
 async function respond(
   tx: Tx,

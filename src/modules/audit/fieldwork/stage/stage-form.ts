@@ -50,7 +50,10 @@ export function assertSameJointVersion(loaded: {version: number}, version: numbe
 export const validateNoFutureDates = (days: Record<string, Day | null | undefined>, today: Day) =>
   Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
 
-/** Returns an error if a signed original is uploaded without recording its letter, because the upload would be lost. */
+/**
+ * Returns an error if the user uploads the scan of a signed letter but does not choose to record the letter. The scan
+ * is stored with the letter's record, so it would be lost.
+ */
 export const validateSignedOriginal = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
   !recordsLetter && (scan || signerChanges) ? [problemAt('scan', 'stage.problem.scanWithoutLetter')] : []
 
@@ -59,8 +62,8 @@ export const draftLinks = (t: Translate, name: string, id: string, printHref?: s
   draftCallout(t, name, id, printHref).items.map(({text, href}) => ({label: text, href}))
 
 /**
- * Returns the loaded record for a submitted row's key. It always exists, because rows are parsed by the ids of the
- * loaded records.
+ * Finds the record that a repeated form row belongs to. The record always exists, because the form accepts only rows
+ * whose key is the id of one of these records.
  */
 export const getRecordForRow = <R extends {id: string}>(records: readonly R[], key: string) =>
   records.find(({id}) => id === key) as R

@@ -73,7 +73,8 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     flash: 'team.said.kinRecorded',
   })
   const loadRelative = loadEntry(deps, (ctx) => loadAuditor(ctx, deps, 'edit'), listAuditorKin, 'kin')
-  // This form omits the relative's name, because only the list page records who has seen the name.
+  // Viewing the name of an auditor's relative must be logged, and only the list page does that. This form therefore
+  // shows the relationship but not the name.
   form('withdrawal', {
     path: `${kinRoute}/:kin/mistake`,
     load: loadRelative,

@@ -53,7 +53,7 @@ export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, s
   return new Map(rows.map((row) => [row.id, fullName(row)]))
 }
 
-/** The names of relatives of a unit's auditors who still work at the agency recorded. */
+/** Lists the relatives of an audit unit's auditors, limited to relatives who still work at an agency on `day`. */
 export async function listAuditUnitKin(
   db: Reader,
   unitId: string,

@@ -12,9 +12,9 @@ import type {ImpairmentDisclosureInput} from './team.fields.ts'
 type Draft = Pick<ImpairmentDisclosureInput, 'safeguard' | 'version'>
 
 /**
- * Loads an undisclosed impairment of the actor.
- * @throws Refusal not-found, forbidden; conflict: the impairment is recent work at the agency, which disclosure cannot
- * cure, or it is already disclosed
+ * Loads an impairment of the current user's independence that has not yet been disclosed to the governor.
+ * @throws Refusal not-found, forbidden; conflict if it is already disclosed, or if the user recently worked at the
+ * audited agency, which bars the user even after disclosure
  */
 async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
   const engagement = await lockOpenEngagement(tx, engagementId, 'lead', null)
@@ -50,8 +50,9 @@ async function saveDisclosure(
 }
 
 /**
- * Saves the safeguard, so that the memorandum can be printed for signing. The auditor stays barred while the disclosure
- * is a draft.
+ * Saves a draft disclosure of an impairment, with the planned measure to protect objectivity, so that the memorandum to
+ * the governor can be printed and signed. The auditor stays barred from the audit until the signed memorandum is
+ * recorded.
  * @returns the id of the record from which the memorandum is printed
  */
 export async function draftDisclosure(tx: Tx, engagementId: string, key: string, input: Draft): Promise<string> {

@@ -72,7 +72,8 @@ export const disclosureMemo: DocumentTemplate = {
           : 'draft',
     }
   },
-  // Disclosures recorded by earlier releases are rendered from their record, because archiving them now would lose the
-  // office's own wording.
+  // `unkept` lists past documents that still need archiving. Disclosures from earlier releases are deliberately not
+  // listed, because archiving them now would lose the office's own wording. They are rendered from their stored record
+  // instead.
   unkept: async () => [],
 }

@@ -1,5 +1,5 @@
-// Impairments of an auditor's objectivity. They are derived from the records for a given date, and never stored as
-// facts.
+// Impairments of an auditor's objectivity, such as recent work at the audited agency. They are calculated for a given
+// date from postings, other duties, relatives and the auditor's own declarations; the result is not stored.
 import {translator} from '#core'
 import type {Message} from '#lib'
 import {addDays, addMonths, type Day} from '#thai'
@@ -9,11 +9,12 @@ import type {AuditorKinTable, EngagementTable, ImpairmentKind, ImpairmentTable} 
 import {findUnitsCoveredByAudit, type UnitState} from './units-concerned.ts'
 
 /**
- * An impairment of an auditor in an engagement. If `bars` is true, the auditor may neither join nor stay on the team.
- * Recent work at the agency always bars. Other impairments stop barring the chief audit executive once disclosed to the
- * governor with a safeguard. `row` is the stored declaration or disclosure, if any. `message` is the translatable
- * reason, and `what` is the reason in Thai or as the auditor wrote it. For a relative, both state only that there is a
- * personal reason.
+ * Something that impairs an auditor's objectivity in an engagement.
+ * - `bars` is true if the auditor may not be on the team. Recent work at the agency always bars. For the chief audit
+ * executive, other impairments stop barring once they are disclosed to the governor with a safeguard.
+ * - `row` is the stored declaration or disclosure, if any.
+ * - `message` is the translatable reason, and `what` is the reason in Thai or in the auditor's own words. If the cause
+ * is a relative, both say only 'a personal reason'.
  */
 export type Impairment = {
   officialId: string

@@ -46,8 +46,8 @@ export async function readTeam(
 }
 
 /**
- * Returns the ids of the auditors with a possible conflict of interest at the agency. Such a conflict bars an auditor
- * only once declared as an impairment.
+ * Returns the ids of the auditors for whom other modules record a private interest in the audited agency. This is only
+ * a warning; an auditor is barred from the audit only after declaring the interest as an impairment.
  */
 export const findAuditorsWithPossibleConflict = async (
   deps: Deps,

@@ -66,8 +66,8 @@ async function loadCandidate(tx: Tx, row: EngagementTable, officialId: string, d
 }
 
 /**
- * Returns a successor's team membership, and creates it if necessary. An existing member must pass the same checks as a
- * new member.
+ * Returns the team membership of an auditor who takes over a colleague's work, and adds the auditor to the team if
+ * necessary. Eligibility and independence are checked even if the auditor is already a member.
  * @throws Refusal as `assignTeamMember`
  */
 export async function ensureTeamMember(
@@ -249,8 +249,8 @@ export const peerWithdrawal = engagementPeers.withdrawal({
 })
 
 /**
- * The checkbox by which a team member affirms knowing of no impairment. Impairments detected from the records still bar
- * the member.
+ * The checkbox with which a team member confirms that they know of nothing that impairs their independence. Ticking it
+ * does not override an impairment that Mukda detects from its records.
  */
 export const independenceCheckbox = field.checkbox({label: 'stage.independence.text', help: 'stage.independence.help'})
 

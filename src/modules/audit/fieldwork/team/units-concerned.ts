@@ -35,8 +35,9 @@ export function findUnitsCoveredByAudit(
 }
 
 /**
- * Lists the units that a unit belonged or reported to during the period, or was merged into. A merger counts however
- * old it is, because the merged unit's staff did the present agency's work.
+ * Lists the units that a unit belonged or reported to during the period, and any unit into which it was merged. Mergers
+ * before the period are included too, because the merged unit's staff did work that now belongs to the successor
+ * agency.
  */
 function listParentUnitIds(rows: readonly UnitState[], since: Day, until: Day): string[] {
   const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))

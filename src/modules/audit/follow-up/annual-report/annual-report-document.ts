@@ -21,7 +21,8 @@ const t = translator('th')
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
 /**
- * Formats a sum, or returns 'not recorded' in Thai if the sum is zero, because a lack of entries is not a stated zero.
+ * Formats a total for the report. A total of zero is printed as 'not recorded' in Thai, because it may only mean that
+ * no one entered any amounts.
  */
 const formatRecordedSum = (sum: number, format: (sum: number) => string): string => (sum > 0 ? format(sum) : 'ไม่มีบันทึก')
 

@@ -34,12 +34,14 @@ async function auditFigures(deps: Deps, db: Reader, span: AnnualReportPeriod, ye
   const listed = [...items, ...dropped]
   const lineageIds = listed.map(({lineageId}) => lineageId)
   const found = await loadEngagementsAsOf(deps, db, span, year, lineageIds)
-  // Do not count a carried-over audit that was finished in its original year after all.
+  // Exclude an audit that was carried over into this year's plan but whose report was then submitted before this year
+  // began.
   const all = found.filter((row) => row.fiscalYear === year || (row.reportedOn ?? span.from) >= span.from)
   const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(engagementLineageId(row)))
   const fates = await loadCarryOverOutcomes(db, span.unitId, year + 1)
   function outcomeOf(line: Omit<AuditOutcome, 'origin'>, origin: AuditOutcome['origin'], id: string): AuditOutcome {
-    // An engagement outside the plan ends when it is cancelled, whereas a plan item remains due.
+    // Cancelling an unplanned engagement ends the audit for good. Cancelling a planned one does not, because the annual
+    // plan still requires that audit.
     const hasEnded = line.outcome === 'cancelled' && found.some((row) => row.id === id)
     const fate =
       line.outcome.startsWith('reported') || (hasEnded && fates.get(id)?.outcome === 'carried')

@@ -28,7 +28,10 @@ export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
     .where('fiscalYear', '=', year)
     .executeTakeFirst()
 
-/** Finds the closing balance of the last annual report that went to the governor for a fiscal year before that of `from`. */
+/**
+ * Finds the year-end balance of open findings in the latest annual report submitted to the governor. Only fiscal years
+ * before the one containing `from` are considered.
+ */
 export async function findLastAnnualClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
   const report = await db
     .selectFrom('annualAuditReport')

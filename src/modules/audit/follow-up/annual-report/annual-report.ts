@@ -76,8 +76,8 @@ export const formatAuditOutcomes = ({audits = []}: AnnualAuditFigures, t: Transl
   }))
 
 /**
- * Counts the reports measured against the legal time limit: those submitted, plus those overdue. An overdue report
- * counts against the unit just as a late report does.
+ * Returns the denominator for the share of audit reports submitted within the legal time limit: submitted reports plus
+ * reports that are overdue. Reports that have missed only a deadline set by a special order are excluded.
  */
 export const countReportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: AnnualAuditFigures): number =>
   submitted + reportsOverdue - overdueByOrderOnly
@@ -103,7 +103,10 @@ export type AnnualAuditFigures = {
   inTime: number
   reportsOverdue?: number
   overdueByOrderOnly?: number
-  /** The number of audits with a due date set by order that have been reported or are overdue. */
+  /**
+   * The number of audits whose report deadline was set by a special order, counting only those already reported or
+   * overdue.
+   */
   ordered?: number
   orderedInTime?: number
   audits?: AuditOutcome[]

@@ -14,7 +14,8 @@ const tables = {
 export const auditResultsLivePage: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
   const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
-  // Show nothing for a year reported on paper, because Mukda's records cover at most part of that year.
+  // Show nothing if that year's annual report was written on paper and only its scan was entered. Mukda then has
+  // records for at most part of the year, so its counts would be wrong.
   if (report && isAnnualReportFromPaper(report)) return null
   const figures = unit && (await calculateAnnualAuditFigures(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null

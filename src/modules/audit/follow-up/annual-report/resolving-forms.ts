@@ -7,7 +7,10 @@ import {annualReportPath, annualReportsPath, missingAnnualReportParts} from './a
 
 const subject = 'AnnualAuditReport'
 
-/** Finds the next step of a year's report, or the form that corrects the date on which the governor noted it. */
+/**
+ * Finds the form that fixes a compliance problem with a fiscal year's annual report. This is the report's next workflow
+ * form or, if the governor has already acknowledged the report, the form that corrects the date of acknowledgement.
+ */
 export async function annualReportForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const report = await annualReportOfYear(deps.db, unitId ?? '', fiscalYear)

@@ -23,10 +23,16 @@ import {
 import {canSubmitFindingResponse} from './response.actions.ts'
 import {findCurrentResponses} from './response.ts'
 
-/** The data for showing a reported completion that the agency's head has yet to confirm, or has returned. */
+/**
+ * The data for showing a staff member's report that the corrective action is complete, while the agency's head has not
+ * yet confirmed the report or has sent it back.
+ */
 type CompletionPageData = {finding: FollowUpFindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
 
-/** The types of follow-up step that supersede an earlier returned completion. */
+/**
+ * The agency's head can send back a report that corrective action is complete. A later follow-up entry of one of these
+ * types makes that rejection out of date.
+ */
 const supersedingKinds = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
 
 function buildCompletionView({finding, followUps, headed}: CompletionPageData, {ability, t}: PageReader) {

@@ -87,7 +87,8 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     suggest: () => ({confirm: true}),
     version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
     lead,
-    // A rejected form also gets the finding's current version, so that it can be resubmitted.
+    // The form is rejected if the finding was amended after the form was opened. When it is shown again, it carries the
+    // finding's current version number, so that the next submission succeeds.
     page: (finding, t) => ({
       hidden: [{name: 'edition', value: String(findingVersionNumber(finding))}],
       callout: findingCallout(finding, finding.conditionFound, t),

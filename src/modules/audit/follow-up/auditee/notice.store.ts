@@ -12,7 +12,8 @@ import {balanceColumns, listEngagementFindings} from '../finding/finding.store.t
 import {notCompletedSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
- * Builds the query for engagements as the audited agency sees them, with only the columns that it has been notified of.
+ * Builds the query for engagements as the audited agency sees them. It selects only the details that the auditors have
+ * already told the agency.
  */
 const notices = (db: Reader, ability: Ability) =>
   db
@@ -149,7 +150,10 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
     .filter(({owed}) => owed)
 }
 
-/** What the governor has ordered an agency to do after an engagement, numbered as in the letter. */
+/**
+ * Lists the orders that the governor gave an agency on an audit report. Each order has the same number as in the
+ * report's covering letter.
+ */
 export async function listOrdersToAgency(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
   const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
   if (!report) return []

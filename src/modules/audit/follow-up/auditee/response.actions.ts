@@ -30,8 +30,9 @@ async function lockAgencyFinding(tx: Tx, id: string, action: 'answer' | 'confirm
 }
 
 /**
- * Whether the agency may submit a response now. A confirmed response is part of the report, so it is final once the
- * report is submitted. The first response to any version of the finding is always accepted.
+ * Returns whether the agency may submit a response to a finding now. Once the audit report is submitted, a confirmed
+ * response cannot be replaced, because the report quotes it. The agency may always give a first response, including to
+ * an amended finding.
  */
 export const canSubmitFindingResponse = (
   {state, reportSubmittedOn}: Pick<FollowUpFindingRow, 'state' | 'reportSubmittedOn'>,
@@ -183,8 +184,9 @@ async function lockRespondedFinding(tx: Tx, id: string) {
 }
 
 /**
- * Returns the changes that a progress report makes to a finding. Only the agency's head can declare completion, so a
- * contact's report of 100 per cent awaits the head's confirmation.
+ * Returns the columns that an agency's progress report changes on a finding. Only the agency's head can declare the
+ * corrective action complete. If the agency's contact person reports 100 per cent, the finding is marked as awaiting
+ * the head's confirmation.
  */
 function progressChanges({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}

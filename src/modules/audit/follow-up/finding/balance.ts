@@ -66,8 +66,8 @@ export function formatFindingAmounts(row: FindingTable & FindingRepayment & Pick
 }
 
 /**
- * The total outstanding in open tort cases. `counted` is the part also counted as owed on their findings, and
- * `unjudged` is the part without a ruling.
+ * The money still unpaid in open tort cases (claims against officials who caused damage). `counted` is the part that is
+ * also included in the amounts owed on audit findings. `unjudged` is the part from cases that have no ruling yet.
  */
 export type TortTotals = {outstanding: number; counted: number; unjudged: number}
 

@@ -12,8 +12,9 @@ import type {FindingTable} from './tables.ts'
 type FindingScope = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
 
 /**
- * Lists the impairments that bar an auditor from a finding of an agency or its successor, such as a posting there
- * within a year before today or before the audit began, or an undisclosed impairment declared for the audit.
+ * Lists the impairments of independence that prevent an auditor from handling a finding. Both the finding's agency and
+ * any agency that it merged into are checked. Examples are having worked there within the year before today or before
+ * the audit began, and a declared impairment that has not been disclosed to the governor.
  */
 export async function listBarringImpairments(
   db: Reader,
@@ -49,8 +50,9 @@ export async function listBarringImpairmentsPerFinding(
 }
 
 /**
- * Builds the engagement variants to check for a finding: for its agency and any successor, each as of today and as of
- * the audit's start.
+ * The independence check takes an engagement, so this builds stand-in engagements for a finding. They cover the
+ * finding's agency and any agency that it merged into, each once with today's date and once with the audit's start
+ * date.
  */
 function engagementsToCheck(
   {agencyId, unitId}: FindingScope,

@@ -4,9 +4,9 @@ import {findingById, findings} from './finding.store.ts'
 import {followUps} from './follow-up/follow-up.store.ts'
 
 /**
- * Runs a change to a finding's repayments. If a closed finding then owes more, records a reason and raises an alert, as
- * when a finding is closed with a debt. The reason is generated instead of taken from the user, because the agency
- * reads it and must not learn of a tort case.
+ * Runs a change to a finding's repayments. If the finding is closed and the change increases what is owed, this adds a
+ * follow-up entry and raises an alert. The entry has a standard text rather than the user's own reason: the agency can
+ * read it, and the user's reason might reveal a confidential tort case.
  */
 export async function withDebtIncreaseAlert<Result>(
   tx: Tx,

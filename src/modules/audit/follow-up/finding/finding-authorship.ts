@@ -3,7 +3,10 @@ import {forbidden, notFound} from '#lib'
 import {requireEngagementAuthor} from '../../fieldwork/engagement/authorship.ts'
 import {findInspectableFinding} from './finding.store.ts'
 
-/** Names the finding as the record whose history shows changes to one of its documents. */
+/**
+ * Builds the subject fields of an audit event, so that a change to one of a finding's documents appears in the
+ * finding's history.
+ */
 export const findingRecord = ({id, unitId}: {id: string; unitId: string}) => ({
   subject: 'Finding',
   subjectId: id,

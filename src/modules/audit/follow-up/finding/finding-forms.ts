@@ -40,8 +40,9 @@ export const crumbsFromBoard = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t
 ]
 
 /**
- * Removes the reason field from a letter's form unless an existing number is being corrected. A POST without that field
- * is a stale first entry, which then causes a conflict.
+ * Hides the reason field of a form that records a letter's number, unless an existing number is being corrected. A POST
+ * without the field comes from a form opened before the letter had a number. It is treated as a first entry, so the
+ * user gets a conflict error rather than 'reason required'.
  */
 export const reasonIfNumbered = (letter: string | null, {method, state}: Ctx) =>
   letter === null || (method === 'POST' && state.body.reason === undefined) ? {reason: null} : {}

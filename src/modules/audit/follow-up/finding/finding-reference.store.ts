@@ -42,7 +42,10 @@ export const papersOfFinding = (db: Reader, engagementId: string, findingId: str
     .orderBy('workingPaper.reference')
     .execute()
 
-/** The papers that the finding itself cites. */
+/**
+ * Lists the ids of the working papers that a finding cites. References from a working paper to the finding are not
+ * included.
+ */
 export async function listCitedPaperIds(db: Reader, engagementId: string, findingId: string): Promise<string[]> {
   const rows = await db
     .selectFrom('crossReference')
@@ -55,7 +58,7 @@ export async function listCitedPaperIds(db: Reader, engagementId: string, findin
   return rows.map(({toId}) => toId)
 }
 
-/** Makes the finding cite exactly these papers. */
+/** Replaces the list of working papers that a finding cites. */
 export async function citePapers(
   db: Writer,
   of: Omit<CrossReferenceTable, 'fromKind' | 'toKind' | 'toId'>,

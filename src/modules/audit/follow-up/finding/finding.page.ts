@@ -29,7 +29,10 @@ export type FindingPageData = {
   urgent: UrgentReportStatus | null
   papers: PaperReference[]
   files: Files
-  /** True if `files` are attached to other findings that were reported in the same letter. */
+  /**
+   * True if this finding has no files of its own, and `files` come from other findings that an outside body reported in
+   * the same letter.
+   */
   filesOfLetter: boolean
   editions: FindingEditionTable[]
   panels: Panel[]

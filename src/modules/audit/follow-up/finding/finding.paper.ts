@@ -54,7 +54,10 @@ export function findingDebtBlocks(all: readonly FindingDebt[]): DocumentBlock[] 
 export const tortBlocks = (totals: TortTotals | undefined): DocumentBlock[] =>
   totals?.outstanding ? [headingBlock(t('tort.totals.title')), {kind: 'facts', rows: formatTortTotals(totals, t)}] : []
 
-/** The five parts of a finding, without those that are still empty. */
+/**
+ * Builds the printed sections of a finding: criteria, condition, cause, effect and recommendation, preceded by any
+ * earlier finding that it repeats. Empty sections are omitted.
+ */
 export const findingPartBlocks = (row: FindingRow): DocumentBlock[] =>
   displayedFindingParts.flatMap((part) => labelledBlocks(fieldLabel(part), row[part]))
 
@@ -67,7 +70,7 @@ export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): Docu
   ...labelledBlocks('กำหนดแล้วเสร็จ', `${longDay(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`),
 ]
 
-/** The sheet of one finding, for the file. */
+/** Builds the printout of a single finding, for the audit's paper file. */
 export const findingSheet = (
   row: FindingRow,
   papers: readonly PaperReference[],

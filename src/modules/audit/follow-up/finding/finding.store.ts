@@ -153,8 +153,8 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
 export const balanceColumns = (day: Day = '9999-12-31') =>
   [
     tortRecoveredSql(day).as('recovered'),
-    // A repayment that is withdrawn later is also missing on `day`, so fall back to the reason recorded when the debt
-    // was raised.
+    // A finding may have been closed as fully repaid, with no reason needed, and a repayment withdrawn as a mistake
+    // after `day`. It then shows a debt on `day` too, so use the reason that was recorded with that withdrawal.
     sql<string | null>`coalesce((select unreturned_reason from follow_up where follow_up.finding_id = finding.id
       and follow_up.kind in ('closed', 'debt-raised') and on_day <= ${day} order by follow_up.id desc limit 1),
       (select words from follow_up where follow_up.finding_id = finding.id

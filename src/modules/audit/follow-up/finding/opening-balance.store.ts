@@ -55,8 +55,8 @@ export const readFindingsBalance = async (db: Reader, unitId: string, day: Day):
   sumBalance(await readFindingsOn(db, unitId, day))
 
 /**
- * Calculates a period's opening and closing balances. Each finding counts by its status at the start and at the end,
- * whatever happened in between.
+ * Calculates the number of open findings and the money owed at the start and end of a period. Only each finding's
+ * status on those two dates matters; one that was closed and reopened in between is simply open at both.
  */
 export async function readPeriodBalances(
   db: Reader,

@@ -18,7 +18,10 @@ export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBal
   lastReport: (SentBalance & {recounted: FindingsBalance}) | null
 }
 
-/** Returns one sentence for the findings, one for the money if there is any, and one for each difference. */
+/**
+ * Describes a period's balances in sentences: how the number of open findings changed, how the money owed changed (if
+ * any), and each difference from the figures in the previous report.
+ */
 export function describeBalances(balances: PeriodBalances | undefined, t: Translate): string[] {
   if (!balances) return []
   const {opening, added, reopened, closed, closing} = balances

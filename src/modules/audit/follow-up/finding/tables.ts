@@ -41,8 +41,8 @@ export type FindingTable = AuditRecordedColumns & {
   source: string
   sourceLetter: string | null
   /**
-   * The auditable area that another body's finding concerns, in the version of the fiscal year in which the area was
-   * chosen. Not used for other findings.
+   * For a finding reported by an outside body, the auditable area that it concerns; otherwise null. Areas have one row
+   * per fiscal year, and this is the row that the user selected.
    */
   auditableId: string | null
   receivedOn: string | null
@@ -169,7 +169,10 @@ export type FollowUpTable = AuditRecordedColumns & {
   kind: FollowUpKind
   withdrawsId: string | null
   onDay: string
-  /** The start date of the follow-up round to which this step belongs. Null if no round was chosen. */
+  /**
+   * Findings must be followed up at regular intervals. This is the start date of the interval that the auditor recorded
+   * this follow-up for, or null if none was chosen.
+   */
   roundCountsFrom: string | null
   words: string
   percent: number | null
@@ -188,7 +191,10 @@ export type SourceReplyTable = AuditRecordedColumns & {
   findingId: string
   letter: string
   sentOn: string
-  /** The start date of the reporting round to which this reply belongs. Null if no round was chosen. */
+  /**
+   * Some findings require a reply at regular intervals. This is the start date of the interval that this reply is for,
+   * or null if none was chosen.
+   */
   roundCountsFrom: string | null
   wasDueOn: string | null
   words: string | null

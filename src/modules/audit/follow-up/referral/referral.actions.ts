@@ -7,8 +7,8 @@ import type {Referral} from './referral.ts'
 type ReferralInput = Pick<Referral, 'kind' | 'particulars' | 'arisesOn' | 'settledOn' | 'letter'>
 
 /**
- * Locks the engagement of a referral. An engagement that has ended is accepted, because its open referrals must still
- * reach the governor.
+ * Locks an engagement in order to record a matter that must be referred to the governor, such as obstruction of the
+ * audit. Closed and cancelled engagements are accepted, because such matters must still be reported.
  */
 async function lockEngagement(tx: Tx, id: string) {
   const engagement = await engagements.lockForUpdate(tx, id, 'lead', null)

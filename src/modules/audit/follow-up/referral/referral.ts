@@ -35,8 +35,9 @@ export type Referral = AuditRecordedColumns & {
 export const referralsPath = (engagementId: string): string => `${engagementPath(engagementId)}/referrals`
 
 /**
- * Builds the referral facts for office-defined rules. One referral of each type is used: the oldest that is open on
- * `day`, or else the latest.
+ * Builds the dates of an engagement's referrals to the governor, for compliance rules that the office writes itself.
+ * Those rules can check only one referral of each type, so the oldest one still open on `day` is used, or else the
+ * latest.
  */
 export function referralFacts(rows: readonly Referral[], day: Day) {
   const isOpen = ({settledOn}: Referral) => settledOn === null || settledOn > day

@@ -80,7 +80,8 @@ function validateStepAmount(
   {outcome, amount, persons}: TortStepValues,
   {before, later}: SurroundingSteps,
 ): Problem[] {
-  // A payment is limited by the amount owed at its time or the amount owed now, whichever is greater.
+  // A later ruling can change the amount owed. A payment is therefore checked against the greater of the amount owed
+  // when it was made and the amount owed now, less what has already been paid.
   const then = calculateTortAmounts({damage: null}, before)
   const now = calculateTortAmounts({damage: null}, [...before, ...later])
   const maxPayment = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)

@@ -69,8 +69,9 @@ const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, ke
   attachUploads(tx, uploads, {subject: tortStepFileSubject, subjectId, unitId, sealWith: keys})
 
 /**
- * Builds the alert to the oversight officers about a step that removes or reduces a liability. The alert is needed
- * because a ruling is entered without its signer taking part. It names no person.
+ * Builds the alert to the oversight officers when a recorded ruling or other event reduces or cancels someone's
+ * liability. An auditor enters the ruling from a letter, and its signer never confirms the entry, so a false entry
+ * could otherwise go unnoticed. The alert names no person.
  */
 const buildLiabilityReliefAlert = (kind: TortStepKind, {onDay: day}: TortStepInput) => ({
   alert: {key: 'auditPaper.alert.tortRelieved', values: {step: {key: `tort.kind.${kind}`}, day}},

@@ -136,8 +136,9 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const kind = orNotFound(tortStepKinds.find((each) => each === ctx.params.kind))
       const tort = await readTort(ctx, deps)
-      // If two auditors open a case at once, the second is not in charge. A stale form skips this check, so that it is
-      // shown again with the user's input.
+      // The auditor who opens a case is put in charge of it. If two auditors submit the first form at once, the second
+      // would get 'forbidden' and lose their input. Skip the check for an outdated form, so that it is shown again with
+      // a conflict error instead.
       if (!isStale(tort, ctx)) requireInCharge(ctx, tort, 'edit')
       return {...tort, kind, taken: activeTortSteps(tort.steps)}
     },
@@ -180,7 +181,8 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     path: `${tortRoute}/steps/:step`,
     async load(ctx) {
       const tort = await editable(ctx)
-      // A stale form also finds a step that was withdrawn meanwhile, so that the user's input is not lost.
+      // If the case changed after the form was opened, look among the withdrawn steps too. The user then gets a
+      // conflict error with their input kept, instead of 'not found'.
       const step = (isStale(tort, ctx) ? tort.steps : activeTortSteps(tort.steps)).find(
         ({id}) => id === ctx.params.step,
       )

@@ -8,8 +8,9 @@ import {barredTortsKey, selectTortFindings, tortsToHandOverKey} from './tort.sto
 const listAllTortFindings = cachedQuery(selectTortFindings)
 
 /**
- * Lists the tort cases that an auditor may not access. The chief audit executive is never barred, because nobody else
- * can hand a case over, and instead gets the list of cases that need a handover.
+ * Lists the tort cases that an auditor may not access because the auditor is not independent of the agency. The chief
+ * audit executive keeps access to all cases, being the only person who can reassign them. For the chief, this instead
+ * lists the cases that need a different auditor.
  */
 export const loadTortAccessLists: LoadActorLinks = async (db, actor, day) => {
   const isHead = hasRole(actor, 'chief-auditor')

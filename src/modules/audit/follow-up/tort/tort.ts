@@ -115,9 +115,12 @@ export function nextTortStage(
 }
 
 /**
- * Lists the step types that can be recorded now, starting with those of the next stage. Also allowed out of sequence
- * are a payment, a late ministry opinion, an order that precedes that opinion or replaces an earlier order, and an
- * early closing.
+ * Lists the types of step that can be recorded in a tort case now, starting with those of its next stage. Some steps
+ * are also allowed outside the usual sequence:
+ * - a payment
+ * - an opinion of the Ministry of Finance that arrives late
+ * - an order to pay that comes before that opinion, or replaces an earlier order
+ * - closing the case early
  */
 export function listAllowedTortSteps(
   finding: Pick<FindingDamage, 'damage'>,

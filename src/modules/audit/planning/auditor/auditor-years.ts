@@ -1,5 +1,5 @@
-// Lists the occurrences of an auditor's yearly duties: acknowledging the code of ethics, and completing the training
-// hours.
+// Every year, an auditor must acknowledge the code of ethics and complete a number of training hours. This file lists
+// the fiscal years for which the compliance rules check each of these two duties.
 import type {Occurrence} from '#core/rules'
 import {
   allocateActsToYears,
@@ -42,7 +42,8 @@ export function ethicsOccurrences(service: AuditorTenure, rows: readonly Auditor
   return withYearsOfActs(years, acts).flatMap((year) => {
     const deadlineOf = (countsFrom: Day) => law.dueOn('ethics', {countsFrom}) ?? fiscalYearEnd(year)
     const facts = datesOf(year)
-    // An auditor who returns to the unit after the deadline has the rest of the year, like a newcomer.
+    // An official who was not in the audit unit on the deadline and returns later may acknowledge the code of ethics
+    // until the end of the fiscal year, like a new auditor.
     if (!isAuditorOn(deadlineOf(facts.countsFrom))) facts.countsFrom = fiscalYearEnd(year - 1)
     const dueOn = deadlineOf(facts.countsFrom)
     if (year === nextYear && dueOn > addDays(today, dutyLeadDays())) return []

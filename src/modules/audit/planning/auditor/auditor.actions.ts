@@ -53,7 +53,10 @@ export async function endAuditorDuty(tx: Tx, id: string, dutyId: string, end: {t
   await auditorDuties.change(tx, duty, {toDay: end.toDay}, 'duty-ended', {unitId})
 }
 
-/** Deletes a duty that was entered by mistake. Unlike ending a duty, this leaves no one-year cooling-off period. */
+/**
+ * Deletes an auditor's non-audit duty that was entered by mistake. A duty that is ended still restricts what the
+ * auditor may audit for one year, whereas a deleted duty does not.
+ */
 export const auditorDutyWithdrawal = auditorDuties.withdrawal({
   parent: (tx, id) => requireAuditor(tx, id, 'record'),
   version: 'none',
@@ -84,7 +87,10 @@ export const trainingWithdrawal = auditorTrainings.withdrawal({
     auditorTrainings.remove(tx, row, 'training-removed', {unitId, before: {hours: minutesToHours(row.minutes)}}),
 })
 
-/** The input for correcting the date of a yearly act. A null `fiscalYear` keeps the stored year. */
+/**
+ * The input for correcting the date on which a yearly duty, such as training, was performed. `fiscalYear` is the year
+ * that the duty counts towards, and null leaves that year unchanged.
+ */
 type CorrectedAct<DateField extends string> = ReasonOnlyInput & Record<DateField, Day> & {fiscalYear: number | null}
 
 export const trainingCorrection = auditorTrainings.correction({

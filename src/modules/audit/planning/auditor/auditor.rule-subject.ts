@@ -74,15 +74,17 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
       const posting = timeline.postings.findLast((each) => (each.day ?? undatedFrom) <= day)
       return enteredOn <= day && isInUnit(posting) && !isOutOfServiceOn(timeline, day)
     }
-    // An undated posting creates no yearly duties for the time before the personnel file was created.
+    // If the official's posting to the audit unit has no start date, yearly duties such as training are checked only
+    // from the date on which the personnel file was created.
     const isAuditorOn = (day: Day) => isPostedOn(day, bangkokDay(createdAt))
     const recordsBeginOn = named && isAuditorOn(fiscalYearEnd(fiscalYearOf(named))) ? named : null
     const service = {today, years, recordsBeginOn, isAuditorOn, law}
     const isOwn = ({officialId}: {officialId: string}) => officialId === id
     const ethics = ethicsOccurrences(service, records.acknowledgements.filter(isOwn))
     const training = trainingOccurrences(service, records.trainings.filter(isOwn))
-    // For other duties, an undated posting counts from the first appointment. A duty is therefore excused only if a
-    // dated posting shows that the official joined the unit later.
+    // When checking non-audit duties, a posting to the audit unit without a start date is assumed to have begun at the
+    // official's first appointment. A past duty is therefore excused only if a dated posting shows that the official
+    // joined the unit after the duty.
     const tenure = {today, judgedFrom, isAuditorOn: (day: Day) => isPostedOn(day, enteredOn)}
     const duties = records.duties.filter(isOwn)
     const seats = duties.filter(({kind}) => kind === 'committee')

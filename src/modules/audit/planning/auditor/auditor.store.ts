@@ -145,7 +145,10 @@ export function listCurrentAndFormerAuditors(db: Reader) {
     .execute()
 }
 
-/** Lists an auditor's acknowledgements. An auditor without any has one row of nulls, and a former auditor has no row. */
+/**
+ * Lists an auditor's acknowledgements of the code of ethics. Returns one row of nulls for a current auditor who has
+ * made none, and no rows for a former auditor.
+ */
 export const listAuditorAcknowledgements = (db: Reader, id: string) =>
   postedAuditors(db)
     .leftJoin('auditorAcknowledgement as act', 'act.officialId', 'official.id')
@@ -165,7 +168,7 @@ export const listAuditorTrainings = (db: Reader, id: string) =>
     .orderBy('act.heldOn', 'desc')
     .execute()
 
-/** Lists an auditor's other duties. A former auditor has no row. */
+/** Lists the duties that an auditor has besides auditing. Returns an empty list for a former auditor. */
 export const listAuditorDuties = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
   postedAuditors(db)
     .innerJoin('auditorDuty as duty', 'duty.officialId', 'official.id')
@@ -255,7 +258,7 @@ export const listIndependenceConfirmations = (db: Reader, unitId: string): Promi
     .orderBy('id', 'desc')
     .execute()
 
-/** The ids of the audit units the reader may read, as a subquery. */
+/** Builds a subquery for the IDs of the audit units that the user may read. */
 export const visibleAuditUnitIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom(

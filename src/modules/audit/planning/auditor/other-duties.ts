@@ -12,7 +12,10 @@ type Tenure = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
  */
 const maxDescriptionLength = 100
 
-/** Returns one occurrence for each duty that the official held as an auditor between `judgedFrom` and today. */
+/**
+ * Lists the non-audit duties that the compliance rules must check, each as a separate `Occurrence`. A duty is included
+ * if the official held it while being an auditor, at any time between `judgedFrom` and today.
+ */
 export function otherDutyOccurrences(service: Tenure, duties: readonly AuditorDutyTable[]): Occurrence[] {
   const {today, isAuditorOn} = service
   return duties.flatMap((duty) => {

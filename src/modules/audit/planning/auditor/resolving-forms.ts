@@ -1,4 +1,5 @@
-// Finds the forms that resolve compliance results about auditors and about the audit unit's independence.
+// Finds the form in which a user can fix a breach of a compliance rule about an auditor or about the audit unit's
+// independence.
 import {type Action, can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'

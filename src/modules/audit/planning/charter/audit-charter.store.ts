@@ -16,7 +16,8 @@ const eventOptions = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
 export const charters = entity('auditCharter', {
   ...eventOptions,
-  // The history needs `inspect`, so that readers of the published charter do not see its drafts.
+  // Viewing the change history requires the `inspect` permission, so that users who may read only the published charter
+  // do not see its drafts.
   historyReadBy: 'inspect',
   name: buildNameLookup('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
   page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
@@ -30,7 +31,8 @@ export const charterReviews = withEvents('auditCharterReview', {
   of: 'charterId',
   own: ['recordedAt', 'recordedByName'],
   as: {result: 'reviewResult'},
-  // The event already stores the note as its reason.
+  // The review's `note` is left out of the changes logged in the audit trail, because the same text is logged as the
+  // event's reason.
   unlogged: ['note'],
 })
 
@@ -79,7 +81,10 @@ export type CharterWithReview = Awaited<ReturnType<typeof listChartersWithReview
 
 type CharterAct = {id: string; reviewId: string | null; day: string | null; forYear: number | null}
 
-/** Lists the acts that count as a yearly review: the approval of each edition, and every review. */
+/**
+ * Lists the events that satisfy the duty to review the audit charter every year: the approval of each edition, and each
+ * recorded review.
+ */
 export const listCharterReviewActs = (rows: readonly CharterWithReview[]): CharterAct[] => [
   ...new Map(rows.map(({id, approvedOn}) => [id, {id, reviewId: null, day: approvedOn, forYear: null}])).values(),
   ...rows.map(({id, reviewId, reviewedOn, fiscalYear}) => ({id, reviewId, day: reviewedOn, forYear: fiscalYear})),

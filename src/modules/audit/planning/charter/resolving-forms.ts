@@ -1,5 +1,5 @@
-// Finds the forms that resolve compliance results about the audit charter. A form returned as a plain path, without a
-// role, is for the chief audit executive.
+// Finds the form in which a user can fix a breach of a compliance rule about the audit charter. Unless the result names
+// another role, the chief audit executive is the person to fill in the form.
 
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
 import {findActForYear} from '#modules/compliance'

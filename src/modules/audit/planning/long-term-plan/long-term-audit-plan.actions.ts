@@ -168,8 +168,8 @@ export async function applyLongTermPlanDecision(tx: Tx, id: string, ended: Appro
 }
 
 /**
- * Validates a long-term plan item. Its years must be within the plan. Its agency must be open and not the audit unit
- * itself, unless the agency is unchanged.
+ * Validates a long-term plan item. The item's years must be within the plan's years. A newly chosen agency must not
+ * have been closed, and must not be the audit unit itself.
  */
 async function validateItem(
   tx: Tx,

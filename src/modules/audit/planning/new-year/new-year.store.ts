@@ -27,8 +27,9 @@ import {listUncopiedAuditables} from '../universe/universe-import.store.ts'
 export type AuditUnitYear = {unitId: string; year: number}
 
 /**
- * Loads everything needed to draft a year's plan. If the year's audit universe is empty, returns last year's areas,
- * which the carry-over and draft forms copy when saved.
+ * Loads everything needed to draft a year's audit plan. If no auditable areas have been entered for that year, last
+ * year's areas are returned instead. They are copied into the new year when the user saves the carry-over form or the
+ * draft form.
  */
 export async function loadNewYearPlanData(db: Reader, ability: Ability, {unitId, year}: AuditUnitYear, today: Day) {
   const plan = await findAnnualPlanByYear(db, unitId, year)
@@ -65,8 +66,8 @@ export async function loadNewYearPlanData(db: Reader, ability: Ability, {unitId,
 export type NewYearPlanData = Awaited<ReturnType<typeof loadNewYearPlanData>>
 
 /**
- * Finds a plan item that was entered or imported for the same audit as an unfinished one. Carrying the audit over
- * reuses that item.
+ * Finds an item in the new year's plan that describes the same audit as an unfinished audit of an earlier year.
+ * Carrying the unfinished audit over then reuses that item instead of adding a duplicate.
  */
 export const findDuplicatePlanItem = ({planned}: NewYearPlanData, audit: UnfinishedAudit) =>
   audit.carried || audit.isFieldworkOver
@@ -136,7 +137,8 @@ export async function loadPlanningProgress(db: Reader, {unitId, year}: AuditUnit
     undecided: unfinished.filter(({isDecided}) => !isDecided).length,
     isDrafted: planned.some(({carriedFromYear}) => carriedFromYear === null),
     isPublished: Boolean(plan?.publishedOn),
-    // The scores are counted too, because an assessment recorded from paper can be finalised without any.
+    // Also requires a risk score for every auditable area, because an assessment that was made on paper can be recorded
+    // as final without any scores.
     isRiskConcluded: isRiskAssessmentConcluded(assessment) && assessment?.assessed === assessment?.things,
   }
 }

@@ -29,9 +29,9 @@ async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYea
 }
 
 /**
- * Proposes months for unfinished audits and suggested items. Undecided audits of earlier years are always placed first,
- * because the carry-over form may be submitted after the draft form. Unselected suggestions are placed last, so that
- * they take no months from the selected ones.
+ * Proposes the months in which to carry out the audits of a new plan. The auditors' free days go first to unfinished
+ * audits of earlier years that have not been carried over or dropped yet, because the user may carry them over after
+ * drafting the plan. Selected suggestions come next, and unselected suggestions last.
  * @returns functions that return the months for the ID of an unfinished audit or a suggestion
  */
 export async function proposeMonths(
@@ -47,8 +47,8 @@ export async function proposeMonths(
     const judged = audits.length > 0 ? await withBarredAuditors(db, {unitId, fiscalYear: year}, staffed, today) : []
     return audits.map((audit, at) => {
       const barred = judged[at]?.barred ?? []
-      // If every auditor is barred, the bars are ignored: the audit still needs months, and will be staffed in another
-      // way.
+      // If no auditor of the unit may work on this audit, it is scheduled as if all of them could. The audit still
+      // needs months in the plan, and will be staffed in another way.
       return {...audit, barred: barred.length < postedIds.length ? barred : []}
     })
   }

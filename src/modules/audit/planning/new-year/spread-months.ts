@@ -18,14 +18,17 @@ type AuditWorkload = {
  */
 export type AuditNeedingMonths = AuditWorkload & {id: string; times: number; isUrgent: boolean}
 
-/** `fits` is false if the rest of the year has too few working days. The audit then gets all remaining months. */
+/**
+ * The months chosen for an audit. `fits` is false if the rest of the year has too few working days for the audit, which
+ * then gets all remaining months.
+ */
 type ChosenMonths = {months: number[]; fits: boolean}
 
 type AuditorMonth = MonthlyCapacity & {load: number}
 
 /**
- * The share of each month's capacity that is filled first. The rest is left for leave, follow-up and specially ordered
- * audits.
+ * The fraction of the auditors' monthly working days that scheduling tries not to exceed. The rest is left for leave,
+ * follow-up and specially ordered audits.
  */
 const comfortableShare = 0.8
 
@@ -61,8 +64,8 @@ function findMonths(
   )
   return (
     runs
-      // An audit with several rounds gets all remaining months, because the schedule divides its months among the
-      // rounds.
+      // An audit that is carried out several times a year gets all remaining months, because the schedule later divides
+      // those months among the repetitions.
       .filter(({months}) => audit.times === 1 || months.length === openMonths.length)
       .filter((run) => freeCapacity(run.cells, share) >= audit.personDays)
       .sort(

@@ -24,8 +24,8 @@ type Candidate = Subject & {id: string; source: Source; thing: AuditableTable | 
 export const suggestionSourceLabel = (source: Source, t: Translate): string => t(`planDraft.source.${source}`)
 
 /**
- * Whether a plan item already covers a candidate. A high-risk candidate has no audit type, so any audit of its area
- * covers it.
+ * Whether an existing plan item makes a suggested audit unnecessary. An audit suggested only because its area is
+ * high-risk has no audit type, so a plan item of any type for that area is enough.
  */
 const covers = ({thingOf}: NewYearPlanData, item: Subject, candidate: Candidate): boolean =>
   isSameAudit(item, candidate) ||
@@ -61,8 +61,8 @@ function listCandidates(read: NewYearPlanData): Candidate[] {
 export type PlanItemSuggestion = ReturnType<typeof suggestPlanItems>[number]
 
 /**
- * Lists the suggested items that the plan does not contain yet. A repeated audit keeps last year's values, including
- * its `months`, which `proposeMonths` may change.
+ * Lists the suggested audits that the plan does not contain yet. An audit repeated from last year keeps last year's
+ * values, including its `months`, which `proposeAuditMonths` may change.
  */
 export function suggestPlanItems(read: NewYearPlanData) {
   const {year, planned, lastItems, unfinished, omissions} = read

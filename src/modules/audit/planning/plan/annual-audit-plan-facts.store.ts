@@ -92,7 +92,10 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
   return toEvaluate
 }
 
-/** Counts, for each plan, the high-risk areas within the unit's remit that its edition omits without a reason. */
+/**
+ * Counts, for each annual plan, the high-risk areas that the unit is responsible for auditing but that the plan omits
+ * without giving a reason.
+ */
 async function countUnexplainedOmissions(
   db: Reader,
   plans: PlanRow[],

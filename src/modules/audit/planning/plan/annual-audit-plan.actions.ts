@@ -93,7 +93,11 @@ export async function lockDraftAnnualPlan(
   return {plan, edition: await annualPlanEditions.locked(tx, latest.id, null)}
 }
 
-/** Saves the basis and the capacity of the plan. @throws Refusal invalid at `longTermPlanId`; conflict */
+/**
+ * Saves a draft annual plan's rationale, the long-term plan that it cites, and the figures from which the auditors'
+ * available days are calculated.
+ * @throws Refusal invalid at `longTermPlanId`; conflict
+ */
 export async function savePlanFoundation(tx: Tx, planId: string, {version, ...input}: PlanFoundation): Promise<void> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId)
   assertUnchanged(edition, version)

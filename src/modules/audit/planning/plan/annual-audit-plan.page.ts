@@ -108,7 +108,10 @@ export type AnnualPlanPageData = {
     staffWarnings: string[]
     leftOut: OmittedHighRisk[]
     drops: DroppedAuditRow[]
-    /** Whether next year's plan carries over or drops each unfinished item, keyed by lineage ID. */
+    /**
+     * Whether next year's plan carries over or drops each unfinished audit. The key is the item's lineage ID, which
+     * stays the same across editions and years.
+     */
     fates: ReadonlyMap<string, CarryOverOutcome>
     unfinished: UnfinishedAudit[]
     papers: ApprovalRef[]

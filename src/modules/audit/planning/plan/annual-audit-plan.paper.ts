@@ -64,7 +64,8 @@ export const planApproval: ApprovalKind = {
   requireAuthor: annualPlanMemoTemplate.requireAuthor,
   async stake(typing, id) {
     const [latest, ...earlier] = await listAnnualPlanEditions(typing.db, [id])
-    // This signature also confirms an earlier approval, for which neither a signer's name nor a scan is stored.
+    // The plan is recorded as approved before the office used Mukda, with no signer's name or scan as evidence. Signing
+    // this request therefore also confirms that earlier approval.
     if (latest?.earlierOn) return dutyReliefStake(typing)
     // Dropping an unfinished audit counts as amending the earlier plan that contained it.
     if (latest && (await listDroppedAudits(typing.db, latest.id)).length > 0) return dutyReliefStake(typing)
@@ -95,27 +96,29 @@ export const planApproval: ApprovalKind = {
 const t = translator('th')
 
 /**
- * The key stored with an approval request whose memorandum mentions unscored areas. A memorandum submitted without that
- * row is regenerated without it.
+ * The key of a flag on an approval request, set if the submitted memorandum had a row about areas without a risk score.
+ * When the memorandum is regenerated, the row is printed only if the flag is set, so the text stays as submitted.
  */
 const gapKey = 'unscored'
 
 /**
- * The key stored with an approval request whose memorandum does not claim to be based on a risk assessment. A
- * memorandum submitted with that claim is regenerated with it.
+ * The key of a flag on an approval request, set if the submitted memorandum left out the statement that the plan is
+ * based on a risk assessment. Without the flag, a regenerated memorandum includes the statement, so the text stays as
+ * submitted.
  */
 const unassessedKey = 'unassessed'
 
 /**
- * The key under which an approval request stores the unfinished audits that the plan leaves undecided. The list is
- * frozen, so that finishing one of them does not block the signature.
+ * The key under which an approval request stores the list of unfinished audits that the plan neither carries over nor
+ * drops. The list is saved at submission. Otherwise finishing one of those audits would change the memorandum, and so
+ * block its signing.
  */
 const undecidedKey = 'undecided'
 const maxUndecided = 30
 
 /**
- * The key under which an approval request stores the audits whose progress already contradicted the plan at submission
- * (see `findContradictingStepDate`).
+ * The key under which an approval request stores the audits that already contradicted the plan when it was submitted,
+ * such as an audit that the plan drops but that has been started (see `findContradictingStepDate`).
  */
 const contraryKey = 'contrary'
 

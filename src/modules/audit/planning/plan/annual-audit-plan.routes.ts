@@ -157,7 +157,8 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     check: validateEarlierApproval,
     run: (tx, {id}, input, {version}) => savePlanFoundation(tx, id, {...input, version}),
     flash: 'audit.said.edited',
-    // The approval's date and signer are corrected on its paper entry, not in this form.
+    // The correction form hides the approval fields. The date and signer of an approval given on paper are corrected on
+    // the separate record of that approval.
     inCorrection: {adapt: () => ({earlierOn: null, earlierBy: null, earlierLetter: null})},
   })
   form('edition', {

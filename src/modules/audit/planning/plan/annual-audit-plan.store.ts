@@ -8,7 +8,8 @@ export const annualPlanEventOptions = {subject: 'AnnualAuditPlan', event: 'audit
 
 export const annualAuditPlans = entity('annualAuditPlan', {
   ...annualPlanEventOptions,
-  // The history needs `inspect`, so that readers of the published plan do not see its drafts.
+  // Viewing the change history requires the `inspect` permission, so that users who may read only the published plan do
+  // not see its drafts.
   historyReadBy: 'inspect',
   name: buildNameLookup('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
   page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
@@ -19,11 +20,12 @@ export const annualPlanEditions = withEvents('planEdition', {
   ...annualPlanEventOptions,
   of: 'planId',
   as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
-  // The event already stores `changeReason` as its reason.
+  // `changeReason` is left out of the changes logged in the audit trail, because the same text is logged as the event's
+  // reason.
   unlogged: [...auditDecisionColumns, 'changeReason'],
 })
 
-/** All plans the reader may read, the latest year first. */
+/** Lists the annual audit plans that the user may read, latest year first. */
 export const visiblePlans = (db: Reader, ability: Ability): Promise<AnnualAuditPlanTable[]> =>
   annualAuditPlans.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
 

@@ -14,7 +14,8 @@ export const planDrops = withEvents('planDrop', {
   own: [],
   as: {fromYear: 'fiscalYear'},
   known: ['what'],
-  // The event already stores `reason` as its own reason.
+  // The `reason` column is left out of the changes logged in the audit trail, because the same text is logged as the
+  // event's reason.
   unlogged: ['editionId', 'lineageId', 'reason'],
 })
 
@@ -128,8 +129,9 @@ export async function listUnfinishedAudits(db: Reader, unitId: string, year: num
     if (!source || (reportedOn && !isDecided)) return []
     const {what, agencyId, agencyName} = source
     const endedOn = (engagement?.cancelledOn ? null : engagement?.fieldworkEndedOn) ?? reportedOn
-    // A plan item stays unfinished when its engagement is cancelled. An unplanned audit ends with the cancellation,
-    // unless the plan in force dropped it, because that drop can be reversed.
+    // Cancelling the engagement of a planned audit does not finish the audit, because the plan still requires it.
+    // Cancelling an unplanned audit does finish it. The exception is an unplanned audit that the approved plan dropped,
+    // because the decision to drop it can be reversed.
     const isDropInForce = own(edition?.state === 'approved' ? dropRows : earlierDrops) !== undefined
     const cancelledOn = engagement?.id === id && !isDropInForce ? engagement.cancelledOn : null
     const overOn = reportedOn !== null && reportedOn < fiscalYearStart(year) ? reportedOn : cancelledOn

@@ -68,8 +68,8 @@ export const deleteOmission = (db: Writer, editionId: string, auditableId: strin
   db.deleteFrom('planOmission').where('editionId', '=', editionId).where('auditableId', '=', auditableId).execute()
 
 /**
- * A correlated subquery for the reason why `plan_edition` drops an unfinished audit of the area `auditable`. Null if no
- * such audit is dropped.
+ * A correlated subquery for the reason that a plan edition gives for dropping an unfinished audit of an area. The outer
+ * query must supply the edition as `plan_edition` and the area as `auditable`. Yields null if no such audit is dropped.
  */
 export const auditDropReasonSql = sql<string | null>`(select min(plan_drop.reason) from plan_drop
   join plan_item as old_item on old_item.lineage_id = plan_drop.lineage_id

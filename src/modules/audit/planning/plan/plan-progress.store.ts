@@ -12,9 +12,9 @@ const notApproved: Progress = {itemsNotDone: 0, carriedOutOn: null}
 const isOnOrBefore = (date: Day | null, day: Day) => date !== null && date <= day
 
 /**
- * Reads the progress of plans. An item is done when its fieldwork has ended, or a later plan has dropped it. Consulting
- * ends with its report.
- * @param editions the editions of all plans of the units, in order of number
+ * Returns a function that gives an annual plan's progress by plan ID. A planned audit is done when its fieldwork has
+ * ended or a later plan has dropped it. A consulting engagement is done when its report is submitted.
+ * @param editions the editions of all plans of the audit units, ordered by edition number
  */
 export async function readPlanProgress(
   db: Reader,

@@ -70,8 +70,8 @@ export type StaffedAudit = Staffed &
   Pick<PlanItemTable, 'what' | 'agencyId' | 'kind'> & {lineageId?: string | undefined}
 
 /**
- * Adds to each item the auditors whom an impairment bars from its team. An item without an engagement is checked as if
- * it started in its first planned month.
+ * Adds a `barred` list to each plan item: the assigned auditors who may not do that audit because they are not
+ * independent of it. An audit that has no engagement yet is checked as if it started in its first planned month.
  */
 export async function withBarredAuditors(
   db: Reader,
@@ -101,8 +101,9 @@ export async function withBarredAuditors(
   return all.map(({item, opened, audit}) => {
     const records = recordsOf(audit)
     const isOver = opened?.reportSubmittedOn || fiscalYearEnd(fiscalYear) < today
-    // Until the engagement is opened, only the cooling-off period bars the chief audit executive, who can lift other
-    // bars by a disclosure afterwards.
+    // The chief audit executive can overcome most conflicts of interest by disclosing them once the engagement is
+    // opened. Before then, the chief therefore counts as barred only during the cooling-off period after working for
+    // the audited agency.
     const found = (isOver ? [] : findImpairments(records, audit, today)).filter(
       ({bars, kind, officialId}) => bars && (opened || kind === 'look-back' || !records.chiefs.includes(officialId)),
     )
@@ -137,8 +138,8 @@ export async function countAuditorsForYear(db: Reader, {unitId, fiscalYear}: Pla
 }
 
 /**
- * Returns the edition with its number of auditors taken from the personnel register. This applies only to a first draft
- * in which nobody has entered a different number.
+ * Returns the plan edition with its number of auditors updated from the personnel register. The number is updated only
+ * in the draft of a first edition, and only if no user has entered a different number.
  */
 export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEditionTable): Promise<PlanEditionTable> {
   if (edition.state !== 'draft' || edition.number > 1 || edition.earlierOn) return edition

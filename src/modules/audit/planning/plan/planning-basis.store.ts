@@ -9,7 +9,8 @@ export const planningBases = withEvents('planningBasis', {
   own: ['recordedAt', 'recordedByName'],
   as: {fromYear: 'fiscalYear', sources: 'budgetSource'},
   lists: ['sources'],
-  // The event lists each factor's weight separately, and stores `reason` as its own reason.
+  // These columns are left out of the changes logged in the audit trail. The event already lists the weight of each
+  // risk factor, and has its own field for the reason.
   unlogged: ['factors', 'reason'],
 })
 

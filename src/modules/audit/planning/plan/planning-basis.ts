@@ -9,7 +9,10 @@ export const riskFactorKeys = ['strategy', 'operations', 'finance', 'compliance'
 export type RiskFactorKey = (typeof riskFactorKeys)[number]
 export type RiskFactor = {key: RiskFactorKey; weight: number}
 
-/** The budget sources. An auditable area's source determines whether the unit may audit it. */
+/**
+ * The sources from which an auditable area can be funded. The audit unit may audit only areas funded from certain
+ * sources.
+ */
 export const budgetSources = ['province', 'cluster', 'interior', 'department', 'advance', 'off-budget'] as const
 export type BudgetSource = (typeof budgetSources)[number]
 

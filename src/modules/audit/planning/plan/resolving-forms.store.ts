@@ -1,4 +1,5 @@
-// Loads the state of a plan, which determines the form that resolves each of its compliance results.
+// Loads how far an annual plan has progressed, in order to choose the form in which a user can fix a breach of a
+// compliance rule about the plan.
 import type {Reader} from '#core'
 import {selectUnexplainedOmissions} from './annual-audit-plan-facts.store.ts'
 

@@ -1,4 +1,4 @@
-// Finds the form that resolves a compliance result about an annual audit plan.
+// Finds the form in which a user can fix a breach of a compliance rule about an annual audit plan.
 
 import {can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
@@ -51,7 +51,10 @@ export async function planResolvingForm(
   return omitted ? `${path}/omissions/${omitted.id}` : nextApprovalStep(plan, context)
 }
 
-/** Finds the form for the duty to have a year's plan approved. The plan may not have been started yet. */
+/**
+ * Finds the form that leads towards meeting the rule that each year's audit plan must be approved. If the year has no
+ * plan yet, this is the form that creates one.
+ */
 export async function planApprovalForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, unitId, isPast} = context
   const plan = await planStateOfYear(deps.db, unitId ?? '', fiscalYear)
@@ -97,8 +100,8 @@ const nextAuditSteps: Record<string, string> = {
 }
 
 /**
- * Returns the path of the next step of the first unfinished audit. For a past result, returns the correction form of an
- * audit that ended late.
+ * Returns the path at which the user can continue the plan's first unfinished audit. If the breach lies in the past,
+ * returns instead the path of the form that corrects the record of an audit that ended late.
  */
 async function auditForm(
   {editionId, fiscalYear}: PlanState,

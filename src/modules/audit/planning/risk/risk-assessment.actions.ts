@@ -141,7 +141,8 @@ export async function concludeRiskAssessment(
   if (row.things === 0) throw conflict('risk.problem.empty', universeRemedy(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   if (assessedOn && assessedOn > tx.today) throw invalidField('assessedOn', 'audit.problem.notYet')
-  // The assessment keeps its date when scores are entered from paper or corrected later.
+  // Unless the user enters a date, an assessment that was finalised before, in Mukda or on paper, keeps its original
+  // date. Typing in or correcting its scores later does not move that date to today.
   const onPaper = await findPaperAssessmentDate(tx.db, row)
   const completed = {
     completedOn: assessedOn ?? row.completedOn ?? onPaper ?? tx.today,

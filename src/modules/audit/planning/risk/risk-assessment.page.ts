@@ -104,7 +104,7 @@ function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Trans
   ]
 }
 
-/** One line of the ranking. */
+/** One row of the table that ranks auditable areas by risk score. */
 const buildRankingRow = (row: RankedAuditable, rank: number, {basis, agencies}: RiskPageData, t: Translate) => ({
   rank,
   href: auditablePath(row.id),

@@ -113,7 +113,8 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
       assessedOn: field.actDay({label: 'risk.assessedOn', help: 'risk.assessedOnHelp', optional: true}),
     },
-    // Hides the date if it was recorded from paper, because it is then corrected on its paper entry.
+    // Hides the date field if the risk assessment was made on paper and entered later. Such a date is corrected on the
+    // separate record of that paper assessment.
     adapt: async ({unit, year}) =>
       (await findPaperAssessmentDate(deps.db, {unitId: unit.id, fiscalYear: year})) ? {assessedOn: null} : {},
     values: async ({unit, year}) => ({summary: (await findRiskAssessment(deps.db, unit.id, year))?.summary}),

@@ -16,10 +16,12 @@ export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
   name: buildNameLookup('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
-  // `table` is omitted, because a row is first created without an event, to count the year's auditable areas.
+  // `table` is omitted, because not every row has an event in the audit trail. A year's row is first inserted without
+  // an event, just to hold the count of that year's auditable areas.
   page: {label: 'audit.record.risk'},
   own: ['version'],
-  // The finalisation event already records who and when, and stores the summary as its reason.
+  // These columns are left out of the changes logged in the audit trail. The event for finalising an assessment already
+  // records the user and the time, and has the summary as its reason.
   unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
 })
 

@@ -13,8 +13,9 @@ export const riskCarryForwardPath = `${riskPath}/carry`
 export const parseRiskScores = ({scores}: RiskOpinionTable) => readJson<Record<RiskFactorKey, number>>(scores)
 
 /**
- * Returns a warning with the number of unscored areas, or null if all are scored. A finalised assessment can have some
- * too, because older versions of Mukda allowed that and areas can be added later.
+ * Returns a warning with the number of auditable areas that have no risk score, or null if all are scored. Even a
+ * finalised assessment can have unscored areas: older versions of Mukda allowed finalising without all scores, and
+ * areas can be added later.
  */
 export function unscoredAreasWarning(
   year: Pick<RiskAssessmentTable, 'things' | 'assessed'> | undefined,

@@ -151,8 +151,9 @@ function buildGridItem(row: RiskScoringContext, read: GridPageData, formState: F
 const formatScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
 
 /**
- * Builds the user's own score inputs. A row rejected because of a change in another tab gets the stored scores' hash,
- * so that submitting again overwrites them.
+ * Builds the inputs for the user's own risk scores. Each row carries a hash of the stored scores, to detect changes
+ * made in another browser tab. A row that was rejected for such a change is shown with the new hash, so that submitting
+ * it again overwrites the stored scores.
  */
 function buildOwnScoreInputs(
   {thing, suggested}: RiskScoringContext,

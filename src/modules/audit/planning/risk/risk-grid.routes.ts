@@ -32,7 +32,8 @@ export function riskGridRoutes(router: Routes, deps: Deps): void {
     fields: hiddenFiscalYearField,
     view: 'audit/risk/grid',
     model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
-    // The action parses the rows itself, using the year's scale once the year is locked, and skips empty rows.
+    // The grid's rows are not declared as form fields. `saveRiskGrid` parses them after locking the year's assessment,
+    // because the valid scores depend on that year's scale. Empty rows are skipped.
     async run(tx, {unit}, {year}, {ctx}) {
       const {body} = ctx.state
       await saveRiskGrid(tx, unit.id, year, body)

@@ -1,5 +1,5 @@
-// Handles the button that finds the first days on which a whole team is free. The button submits the scheduling form as
-// a query, and the form is shown again with those dates.
+// Handles the button that finds the first days on which a whole audit team is free. The button sends the scheduling
+// form's values in the query string, and the form is shown again with the free dates filled in.
 
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'

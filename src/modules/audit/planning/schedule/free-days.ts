@@ -39,7 +39,10 @@ export function listAuditorFreeDays(diary: AuditorAvailability, officialId: stri
   })
 }
 
-/** Merges free days into periods. A period spans weekends and holidays, unless one of the auditors is busy on them. */
+/**
+ * Merges free days into continuous periods. A period continues across a weekend or holiday, unless one of the auditors
+ * has work or leave on those days.
+ */
 export function mergeFreeDaysIntoPeriods(
   diary: AuditorAvailability,
   officialIds: readonly string[],

@@ -54,8 +54,8 @@ export async function changeAuditorAbsence(
     return insertAbsence(tx, {id, officialId, unitId}, leave)
   }
   if (!isPersonnelLeave(kind)) return auditorAbsences.change(tx, row, leave, 'leave-changed', {unitId})
-  // Keeps a private reason that the form hid from this user. A change of leave type drops the reason, because it could
-  // become visible to everyone.
+  // If the form hid the stored reason for the leave from this user, an empty field must not erase that reason. The
+  // reason is erased when the leave type changes, because the new type may show its reason to everyone.
   const reason = leave.note ?? (kind === row.kind && !canSeeAbsenceNote(tx.ability, row) ? row.note : null)
   await saveScheduledLeave(tx, {id, unitId, isThere: true}, {officialId, kind, fromDay, toDay, reason})
 }

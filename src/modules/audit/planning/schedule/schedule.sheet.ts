@@ -1,4 +1,5 @@
-// The schedule of a year as a workbook: a row for each slot, for each work with unscheduled days, and for each absence.
+// Exports a year's audit schedule as a workbook. It has one row for each scheduled slot, each audit that still has days
+// to schedule, and each absence of an auditor.
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'

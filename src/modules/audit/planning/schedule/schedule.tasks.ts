@@ -10,7 +10,10 @@ import {scheduleYearPath} from './slot.ts'
 /** How many days before its first day a slot appears on the start page. */
 const daysAhead = 14
 
-/** An auditor's own slots that begin soon, and those that have begun although the engagement has not. */
+/**
+ * Builds an auditor's reminders about scheduled audit work: work that starts soon, and work whose scheduled start has
+ * passed although the engagement has not been started.
+ */
 export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'work', 'Engagement')) return []
   if (actor.officialId === null) return []

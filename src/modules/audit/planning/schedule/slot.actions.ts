@@ -56,7 +56,10 @@ export async function assertAuditorsInService(
 /** Removes duplicates by value, so that a message that applies to the whole team appears once. */
 const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 
-/** The reason that is stored with a slot, and the kinds of warning that the slot raises on its present days. */
+/**
+ * The justification that the user gave for saving a slot despite warnings, and the types of warning that the slot's
+ * current dates raise.
+ */
 type RecordedReason = {reason: string; kinds: SlotWarningKind[]}
 
 /**
@@ -93,7 +96,8 @@ export async function validateSlotPlacements(
       : []),
   ]
   if (problems.length > 0) {
-    // The form proposes the recorded reason only if no new kind of warning has arisen.
+    // The form is prefilled with the user's earlier justification for this slot, but only if the change raises no new
+    // type of warning.
     const proposed =
       recorded && warnings.every(({kind}) => recorded.kinds.includes(kind)) ? {recordedReason: recorded.reason} : {}
     throw new Refusal('invalid', {key: 'refusal.invalid'}, problems, {warnings, ...proposed})
@@ -263,7 +267,11 @@ export async function moveSlot(
   return scheduleYearPath(fiscalYearOf(slot.fromDay))
 }
 
-/** Lists the slots that move with `moved`. A notified agency expects one team, so only earlier and worked days stay. */
+/**
+ * Lists the team's other slots that must move when the slot `moved` gets new dates. Once the agency has been notified
+ * of the audit, it expects the team to come together. Only earlier slots and days already worked stay in place. Before
+ * the notification, no other slot moves.
+ */
 export async function readFollowingSlots(
   {db, today}: {db: Reader; today: Day},
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
@@ -280,7 +288,10 @@ export async function readFollowingSlots(
   })
 }
 
-/** Returns the following slots with their new days. No slot follows one that is only resized, or is reassigned. */
+/**
+ * Returns the team's other slots that move together with a moved slot, each with its new dates. Returns none if the
+ * slot is only made longer or shorter, or is given to another auditor.
+ */
 async function listTeamMoves(tx: Tx, engagement: EngagementTable, moved: EngagementSlotTable, to: SlotPlacement) {
   const isShifted =
     moved.fromDay < to.fromDay ? moved.toDay < to.toDay : moved.fromDay > to.fromDay && moved.toDay > to.toDay
@@ -361,8 +372,8 @@ export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: D
 }
 
 /**
- * Trims an engagement's slots at their auditors' last day in the unit, so that days which other auditors have replaced
- * are not also handed over.
+ * Ends each slot of an engagement on its auditor's last day in the audit unit. Other auditors may already be scheduled
+ * in place of the later days, and a handover would otherwise assign those days a second time.
  */
 export async function endUnstaffedSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
   const all = await listEngagementSlots(tx.db, engagementId)

@@ -8,7 +8,10 @@ import type {SlotRow} from './slot.store.ts'
 import {countDaysLostToHolidays, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
 import {countSpanWorkingDays} from './working-time.ts'
 
-/** One slot: the auditor, the days, the reason, and what can be done with it. */
+/**
+ * Builds the page of one slot in the audit schedule. It shows the auditor, the dates, the reason for accepting any
+ * warnings, and the available actions.
+ */
 export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) {
   const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot

@@ -133,7 +133,7 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
   const accept = {...form.fields.accept, error: t('schedule.slot.acceptMissing')}
   return {
     ...page,
-    // No notice may push the warnings off the first screen.
+    // Hides the callout above the form, so that the warnings are visible without scrolling.
     callout: null,
     form: {
       ...form,
@@ -266,7 +266,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
     page: async (slot, t) => ({callout: await followersNotice(deps, slot, t)}),
     model: async (_, {page, state}, ctx) => explainWarnings(await page(), state, translatorFor(ctx)),
     values: (slot) => slot,
-    // A person finds the end empty, so that typing only a new start keeps the length.
+    // In the HTML form the end date starts empty, so that a user who enters only a new start date moves the slot
+    // without changing its length.
     suggest: (_, ctx) => (wantsJson(ctx) ? null : {toDay: null}),
     async check({toDay, ...input}, slot) {
       const end = toDay === null && input.fromDay ? await defaultEnd(deps, slot, input.fromDay) : toDay
@@ -306,7 +307,10 @@ function changeRoutes(router: Routes, deps: Deps): void {
 const defaultEnd = async ({db}: {db: Reader}, slot: SlotRow, fromDay: Day): Promise<Day> =>
   endAfterMove(slot, fromDay, await holidayCalendar(db))
 
-/** Lists, above the form of a move, whose slots would move too. Returns null if there are none. */
+/**
+ * Builds the notice above the form for moving a slot, which names the team members whose slots would move too. Returns
+ * null if no other slot would move.
+ */
 async function followersNotice({db, clock}: Deps, slot: SlotRow, t: Translate) {
   const engagement = orNotFound(await rowById(db, 'engagement', slot.engagementId))
   const followers = await readFollowingSlots({db, today: clock.today()}, engagement, slot)

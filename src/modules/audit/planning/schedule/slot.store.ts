@@ -9,7 +9,8 @@ export const engagementSlots = withEvents('engagementSlot', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
-  // The event records the auditor's name instead of the ID, and stores `reason` as its own reason.
+  // These columns are left out of the changes logged in the audit trail. The event records the auditor's name instead
+  // of the ID, and has its own field for the reason.
   unlogged: ['officialId', 'reason'],
 })
 
@@ -39,7 +40,10 @@ function toNamedSlot<R extends {work: string; title: string; firstName: string; 
 
 export type SlotRow = Awaited<ReturnType<typeof listUnitSlots>>[number]
 
-/** The slots in a period, for engagements of a unit that the reader may read, ordered by first day. */
+/**
+ * Lists an audit unit's scheduled slots in a period, ordered by start date. Includes only engagements that the user may
+ * read.
+ */
 export async function listUnitSlots(db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: DateSpan) {
   const rows = await selectSlotsWithNames(db)
     .where('engagement.unitId', '=', unitId)

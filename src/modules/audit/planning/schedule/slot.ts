@@ -51,7 +51,10 @@ export type SlotContext = {
   name: string
   engagementId: string
   fiscalYear: number
-  /** The calendar months (1 to 12) planned for the item. Null outside the plan. */
+  /**
+   * The calendar months (1 to 12) in which the annual plan places this audit. Null for an audit that is not in the
+   * plan.
+   */
   plannedMonths: readonly number[] | null
   specialDueOn?: Day | null
   slots: readonly (SlotPlacement & {engagementId: string; title: string})[]
@@ -110,7 +113,10 @@ export function countFreeDaysInMonth(
   return Math.max(0, countSpanWorkingDays(month, calendar) - countDistinctWorkingDays(away, calendar) - taken)
 }
 
-/** The first month in which the auditor would have more person-days than working days without leave. */
+/**
+ * Finds the first month in which the auditor would be overbooked, with more person-days scheduled than the working days
+ * that remain after leave.
+ */
 function firstOverbookedMonth(slot: SlotPlacement, around: SlotContext) {
   const own = personDaysByMonth(slot, around.calendar)
   for (const month of listMonthsInSpan(slot)) {
@@ -202,8 +208,9 @@ export const withWorkingDays = <S extends DateSpan>(slot: S, calendar: Calendar)
 })
 
 /**
- * Counts the working days that a slot has lost to holidays added since it was scheduled. A slot saved without a reason
- * is assumed to have had a working day for each person-day.
+ * Counts the working days that a slot has lost to holidays added since it was scheduled. Scheduling more person-days
+ * than working days requires a reason. A slot without a reason is therefore assumed to have had at least as many
+ * working days as person-days.
  */
 export const countDaysLostToHolidays = (slot: EngagementSlotTable, calendar: Calendar): number =>
   Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - countSpanWorkingDays(slot, calendar)

@@ -37,7 +37,8 @@ export async function changeSlotsWithUndo(
  */
 export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoData): Promise<void> {
   const engagement = await lockOpenEngagement(tx, engagementId, 'lead', null)
-  // Slots are found by their values, so that several changes can be undone in turn although versions and ids change.
+  // Matches slots by auditor, dates and person-days instead of by ID. An undo can give a slot a new ID or version,
+  // which would otherwise prevent undoing several changes in a row.
   const unmatched = await listEngagementSlots(tx.db, engagementId)
   const steps = changes.map(({saved, previous}) => {
     if (!saved) return {row: undefined, previous}
@@ -77,7 +78,10 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
   }
 }
 
-/** Whether an auditor to whom the undone change gave a slot has none now. That auditor still stays on the team. */
+/**
+ * Whether an undo has left an auditor on the engagement's team without any scheduled days. This happens when the undone
+ * change gave that auditor their only slot, because an undo does not remove team members.
+ */
 export async function leavesMemberWithoutSlot(tx: Tx, {engagementId, changes}: SlotUndoData): Promise<boolean> {
   const scheduled = new Set((await listEngagementSlots(tx.db, engagementId)).map(({officialId}) => officialId))
   return changes.some(({saved}) => saved !== null && !scheduled.has(saved.officialId))

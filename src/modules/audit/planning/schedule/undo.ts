@@ -9,7 +9,7 @@ import {countSpanDays} from './working-time.ts'
 
 export const scheduleUndoPath = `${schedulePath}/undo`
 
-/** A slot lies within two fiscal years. */
+/** The maximum length of a schedule slot in days. A slot can span at most two fiscal years. */
 const maxSlotDays = 731
 const maxChanges = 200
 

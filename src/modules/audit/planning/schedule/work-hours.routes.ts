@@ -105,8 +105,8 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Loads the engagement's records for displaying a form, and checks that the user is on the team. On submission, the
- * action checks membership without loading the whole file.
+ * Loads an engagement's records for displaying a form, and checks that the user is on the engagement's team. When the
+ * form is submitted, the action checks team membership itself, without loading all these records.
  */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
   const opened = await loadEngagementWithFile(ctx, deps)

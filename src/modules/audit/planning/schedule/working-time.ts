@@ -94,7 +94,8 @@ export function listMonthsInSpan({fromDay, toDay}: DateSpan): MonthSpan[] {
 export const listFiscalYearMonths = (year: number): MonthSpan[] => listMonthsInSpan(fiscalYearSpan(year))
 
 /**
- * Splits a number into whole parts by weight. The parts add up to it; those with the largest remainders are rounded up.
+ * Splits `total` into integers in proportion to `weights`. The parts with the largest remainders are rounded up, so
+ * that all parts add up to `total`.
  */
 export function apportionByWeight(total: number, weights: readonly number[]): number[] {
   const sum = weights.reduce((all, each) => all + each, 0)

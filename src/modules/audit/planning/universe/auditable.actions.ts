@@ -33,7 +33,10 @@ export async function requireEditableUniverseYear(tx: Tx, unitId: string, year: 
   return loadPlanningBasis(tx.db, unitId, year)
 }
 
-/** Builds the columns of an auditable area from form input, including the derived sort key and remit flag. */
+/**
+ * Builds the database columns of an auditable area from form input. Also derives the sort key, and `withinRemit`, which
+ * says whether the audit unit may audit the area's budget source.
+ */
 export function buildAuditableColumns(input: AuditableInput, agency: Agency, basis: PlanningBasis) {
   const {openFindings, ...rest} = input
   return {
@@ -190,8 +193,9 @@ export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys
 }
 
 /**
- * Sets which engagements, besides the planned ones, are linked to an auditable area as its audits. `was` lists the
- * links that the form showed, so a link added meanwhile is kept. Allowed in a frozen year, because no score changes.
+ * Saves which engagements the user has manually marked as audits of an auditable area. `was` lists the engagements that
+ * were marked when the form was opened, so that one marked by another user meanwhile is kept. This is allowed even
+ * after the year's risk assessment is frozen, because no risk score changes.
  * @throws Refusal not-found, forbidden; invalid: an engagement belongs to another agency
  */
 export async function linkAuditsToArea(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {

@@ -34,7 +34,7 @@ const baht = (satang: number | null, t: Translate) =>
 type AuditablePageData = {
   row: AuditableRow
   track: TrackRecord
-  /** The id of the year's plan, while it is a draft. */
+  /** The ID of the year's annual audit plan if that plan is still a draft, and null otherwise. */
   drafted: string | null
   opinions: RiskOpinionTable[]
   basis: PlanningBasis

@@ -10,10 +10,12 @@ export const auditables = entity('auditable', {
   subject: 'Auditable',
   event: 'audit.auditable',
   name: 'name',
-  // `table` is omitted, because copied or imported rows share one event on the audit unit.
+  // `table` is omitted, because not every row has its own event in the audit trail. Copying or importing many areas
+  // records a single event on the audit unit.
   page: {label: 'audit.record.auditable', href: auditablePath},
   as: {name: 'auditableName', kind: 'auditableKind'},
-  // These columns are derived. The event for scoring or carrying a score forward records the risk and reason itself.
+  // These derived columns are left out of the changes logged in the audit trail. The events for scoring an area and for
+  // reusing an earlier year's score already include the risk score and the reason.
   unlogged: [
     'sortKey',
     'withinRemit',

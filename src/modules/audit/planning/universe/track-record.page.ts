@@ -8,8 +8,8 @@ export const formatAuditTiming = ({fiscalYear, auditedOn}: Omit<TrackRecordAudit
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
 
 /**
- * Builds the lists of an area's audits and of other bodies' open findings. Titles and links are hidden unless
- * `isNamed`.
+ * Builds two lists for an auditable area's page: the area's audits, and the open findings raised by external audit
+ * bodies. Their titles and hyperlinks are shown only if `isNamed` is true.
  */
 export function trackRecordCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
   const found = ({id, title, source, money}: ExternalFindingSummary) => ({

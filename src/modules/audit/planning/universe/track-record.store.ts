@@ -30,8 +30,8 @@ const auditsOfUnit = (db: Reader, unitId: string) =>
     .where('engagement.kind', '<>', 'consulting')
 
 /**
- * Lists the audits that a plan item links to an auditable area, with one row for each approved or superseded edition,
- * latest last.
+ * Lists the audits whose plan item names an auditable area. An audit has one row for each approved or superseded plan
+ * edition that contains it, with the latest edition last.
  */
 const listPlannedAudits = (db: Reader, unitId: string) =>
   auditsOfUnit(db, unitId)
@@ -104,7 +104,9 @@ export const readTrackRecords = cached(async (db: Reader, unitId: string): Promi
   return buildTrackRecordLookup({audits, others, kin: await listAreasInLineages(db, [...lineages])})
 })
 
-/** Lists the manual engagement links of an auditable area, from all its fiscal years. */
+/**
+ * Lists the records by which users manually marked engagements as audits of this auditable area, in any fiscal year.
+ */
 export const listAuditAreaLinks = (db: Reader, auditable: AuditableTable) =>
   db
     .selectFrom('auditTie')
@@ -125,7 +127,10 @@ export const listAuditsAtAreaAgency = (db: Reader, {unitId, agencyId}: Auditable
     .orderBy('id', 'desc')
     .execute()
 
-/** Whether a manual engagement link or another body's finding refers to this row of an auditable area. */
+/**
+ * Whether this year's row of an auditable area is referenced by an engagement that was manually attached to it, or by a
+ * finding of an external audit body.
+ */
 export async function isAuditableReferenced(db: Reader, id: string): Promise<boolean> {
   const link = await db.selectFrom('auditTie').select('id').where('auditableId', '=', id).executeTakeFirst()
   return Boolean(link ?? (await db.selectFrom('finding').select('id').where('auditableId', '=', id).executeTakeFirst()))

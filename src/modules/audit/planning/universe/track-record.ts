@@ -15,12 +15,13 @@ type TrackedArea = AuditableIdentity & Pick<AuditableTable, 'lastAuditedOn' | 'o
  */
 export type TrackRecordAudit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
 
-/** An open finding of another body. `money` is in satang. */
+/** An unresolved finding raised by an external audit body. `money` is the amount involved, in satang. */
 export type ExternalFindingSummary = {id: string; title: string; source: string; agencyId: string; money: number}
 
 /**
- * The data from which audit histories are built. `line` is the lineage ID of the area that an audit or finding
- * concerns, and `kin` holds those areas' rows from all years.
+ * The data from which the audit histories of auditable areas are built. `line` identifies the area that an audit or
+ * finding concerns, by the ID that the area shares with its copies in other years. `kin` holds the rows of those areas
+ * from all years.
  */
 export type TrackRecordSources = {
   audits: (TrackRecordAudit & {line: string})[]
@@ -34,7 +35,10 @@ export type TrackRecord = {
   openFindings: number
   followed: number
   audits: TrackRecordAudit[]
-  /** Other bodies' open findings about this area. `othersAtAgency` holds all their open findings about its agency. */
+  /**
+   * The unresolved findings of external audit bodies about this area. `othersAtAgency` holds such findings about any
+   * part of the area's agency.
+   */
   others: ExternalFindingSummary[]
   othersAtAgency: ExternalFindingSummary[]
 }

@@ -49,8 +49,8 @@ export const universeColumns: readonly Column<UniverseField>[] = [
 ]
 
 /**
- * An exported column with the number of open findings that are followed up in Mukda. The import subtracts it, so that
- * those findings are not counted twice.
+ * An exported column that says how many of an area's open findings are tracked in Mukda. On import, this number is
+ * subtracted from the row's total of open findings, because Mukda adds its own findings to the total again.
  */
 export const followedUpFindingsColumn: Column<UniverseField> = {
   field: 'followed',

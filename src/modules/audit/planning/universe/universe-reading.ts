@@ -58,8 +58,8 @@ export function buildUniverseTableForm(units: Vocabulary): TableForm<UniverseFie
   }
   const labels: Partial<Record<UniverseField, Vocabulary>> = {
     agencyId: {...units, read},
-    // Section heading rows name agencies, never types. If the sheet has no types, the user is asked for one type for
-    // all rows.
+    // A heading row inside the spreadsheet may name the agency of the rows below it, but is never read as their type of
+    // auditable area. If the sheet gives no types, the user is asked to choose one type for all rows.
     kind: {...translatedVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
     budgetSource: translatedVocabulary('audit.source', budgetSources),
   }

@@ -1,4 +1,5 @@
-// The universe as a workbook with exactly the rows of the list. The import reads the same columns.
+// Exports the audit universe (a year's auditable areas) as a workbook, with the same rows as the list page. The import
+// accepts the same columns.
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'

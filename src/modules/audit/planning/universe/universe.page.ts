@@ -35,8 +35,8 @@ type UniversePageData = {
 }
 
 /**
- * Caches the page's tabs, search box and filters for each set of permissions. The cache cannot keep old agency names,
- * because permissions are rebuilt when units change.
+ * Caches the page's tabs, search box and filters for each set of user permissions. Cached agency names never go stale:
+ * a change to any unit rebuilds the permissions, which gives a new cache key.
  */
 const cachedFrame = createObjectCache<Ability, Frame>(100)
 

@@ -31,8 +31,8 @@ import {definePeopleForm, docketFormProblem} from './people.ts'
 import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
 /**
- * Finds the step recorded on receipt, with its earlier date: when the centre received the complaint, or when a
- * grievance's cause became known.
+ * Finds the step that was recorded when the docket was opened and holds a date before its receipt. That date is when
+ * the Damrongtham centre received the complaint or, for a grievance, when the official learned of its cause.
  */
 function findOriginStep(at: DocketStepContext) {
   const [step] = filterStepsByKind(at, 'taken-over', 'grievance-filed')
@@ -81,8 +81,8 @@ function buildCorrectionFields(at: DocketStepContext): ask.StepQuestions {
 }
 
 /**
- * The step types that do not limit a corrected receipt date, because they may predate the complaint or carry its
- * receipt date.
+ * A corrected receipt date must not be later than the docket's steps. These step types are exempt, because they may
+ * predate the complaint or simply repeat its receipt date.
  */
 const stepsIgnoredForReceiptDate = [
   'note',
@@ -138,8 +138,8 @@ export const docketCorrectionForm = definePeopleForm({
 })
 
 /**
- * Raises an alert if the receipt date is moved back to before the start of the records. Such a case can be decided
- * without an alert, and its deadlines are not checked.
+ * Raises an alert if the receipt date is moved to before the office began recording cases in Mukda. Cases that old are
+ * exempt from deadline checks and from alerts on their decisions, so backdating could be used to avoid oversight.
  */
 async function alertEarlierReceipt(tx: Tx, at: DocketStepContext, to: Day): Promise<void> {
   const from = at.docket.receivedOn
@@ -203,8 +203,9 @@ const wasWithdrawnWith = ({details, words}: DocketStep<'entry-withdrawn'>, row: 
   details.stepIds?.includes(row.id) ?? (row.state === 'withdrawn' && row.withdrawnReason === words)
 
 /**
- * The step types that must be redone instead of restored: the other docket of a joining may have ended, and a committee
- * referral was withdrawn.
+ * The step types that are not restored when a withdrawn docket is reinstated, and must be recorded again. A joining is
+ * not restored because the other docket may have closed since. A referral to a committee is not restored because the
+ * committee's item was withdrawn.
  */
 const unrestorableStepKinds: DocketStep['kind'][] = ['joined', 'sent-to-committee']
 

@@ -105,8 +105,8 @@ export const endAssignmentForm = definePeopleForm({
 })
 
 /**
- * The form that confirms an assignee's account. It applies to all of that person's dockets under this case manager,
- * because an officer may have hundreds.
+ * The form on which a case manager confirms that an account really belongs to a person assigned to the docket. One
+ * confirmation covers all that person's dockets under this case manager, because an officer may have hundreds.
  */
 export const confirmAssigneeAccountForm = definePeopleForm({
   name: 'admission',

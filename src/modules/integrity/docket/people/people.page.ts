@@ -34,8 +34,9 @@ const createFormLinker =
       : []
 
 /**
- * Builds the action links for the accused and for correcting the docket. Confirming an accused's account is offered
- * only after a document has been served, because asking would reveal the docket.
+ * Builds the links to the forms that manage the accused and correct the docket. The link for confirming an accused's
+ * account appears only after a document has been served on that person. Confirming means contacting the accused, who
+ * must not learn of the case any earlier.
  */
 export async function accusedActions(reading: DocketPageContext) {
   const {opened, deps} = reading

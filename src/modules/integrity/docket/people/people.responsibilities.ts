@@ -37,8 +37,8 @@ const docketsWhere =
 const caseOfficer: ResponsibilityKind = {
   label: 'dockets.handover.officer',
   columns: ['docket_duty.official_id', 'docket_duty.account_id'],
-  // An ended assignment still counts if the docket has no other officer, because assignments end automatically the
-  // night after departure.
+  // A case officer's assignments end automatically on the night after the officer leaves. Include such an ended
+  // assignment if the docket has no other officer, because the docket still needs a successor.
   of: docketsWhere(
     ({duty, endedOn}, {dossier, day}) =>
       duty === 'officer' &&
@@ -82,5 +82,8 @@ const caseDutyByOrder: ResponsibilityKind = {
   ),
 }
 
-/** The case officer is handed over first, because a custodian must already be assigned to the docket. */
+/**
+ * The docket responsibilities that a departing official passes to a successor. `caseOfficer` must come first, because
+ * only someone already assigned to a docket can become the custodian of its complainant's identity.
+ */
 export const responsibilities = {caseOfficer, custodian, caseDutyByOrder}

@@ -64,8 +64,8 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
         return canStillReadDocket(tx, id)
       },
       ...redirectByDocketAccess(() => `dockets.${each.name}.said`),
-      // A reviewer loses access after reinstating a docket, without being barred, so the usual message about lost
-      // access is replaced.
+      // Always show the success message after a reinstatement. Some users may read a docket only while it is withdrawn,
+      // and would otherwise be told that they have been excluded from it.
       ...(each === docketReinstatementForm && {flash: 'dockets.reinstatement.said'}),
     })
 }

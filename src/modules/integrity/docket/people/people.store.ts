@@ -86,7 +86,8 @@ export const listDocketsAssignedTo = (
     .selectAll('docket')
     .select(['docketDuty.duty', 'docketDuty.endedOn', 'docketDuty.untilOn', 'custodian.accountId as custodianId'])
     .where((is) => is('docketDuty.officialId', '=', officialId).or('docketDuty.accountId', '=', accountId ?? ''))
-    // Joined dockets are excluded: their work is done in the leading docket, whose existence they would reveal.
+    // Exclude dockets that were joined to a main docket. All work happens in the main docket, and listing a joined
+    // docket would reveal that the main docket exists.
     .where('joinedToId', 'is', null)
     .orderBy('docket.id')
     .execute()
@@ -107,8 +108,8 @@ const withoutCustodian = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) 
 )
 
 /**
- * Lists the case manager's open dockets whose custodian is no longer assigned, so that the sealed files cannot be
- * opened.
+ * Lists the case manager's open dockets that need a new custodian because the current one is no longer assigned. Only a
+ * custodian can open the complainant's confidential files.
  */
 export const docketsWithoutCustodian = (db: Reader, ability: Ability) =>
   withoutCustodian(db, {rows: docketAccessCondition(ability, 'assign', {few: true})})

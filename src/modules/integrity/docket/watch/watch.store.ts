@@ -109,7 +109,10 @@ export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
     .where('accused.accountId', 'in', accountIds)
     .execute()
 
-/** The bars that were set in the same transaction as an earlier change of these accounts or family entries. */
+/**
+ * Lists the docket access bars that earlier changes to these accounts or family records caused. A bar is attributed to
+ * a change if both have the same timestamp and user.
+ */
 export const listBarsCausedBy = (db: Reader, subjectIds: string[]) =>
   db
     .selectFrom('event')

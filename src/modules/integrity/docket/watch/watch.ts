@@ -66,8 +66,8 @@ async function suspendDuties(tx: Tx, assignments: Awaited<ReturnType<typeof list
 }
 
 /**
- * Suspends these accounts' access to dockets. Whoever created the password link, linked the account or entered the
- * national ID could now be the person signing in.
+ * Suspends these accounts' access to dockets, because someone else may now control them. For example, an administrator
+ * who issued a password link, linked the account to an official or changed its national ID could sign in as its owner.
  */
 async function suspendAccountAccess(tx: Tx, accountIds: string[]): Promise<void> {
   if (accountIds.length === 0) return
@@ -92,8 +92,9 @@ async function suspendFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof l
 }
 
 /**
- * Raises an alert when someone new gets the fallback case manager's role. It is raised even if no docket exists, or it
- * would reveal one. The first holder is part of the initial setup and raises none.
+ * Raises an alert when a new person becomes chief auditor, the fallback case manager for dockets. The alert is raised
+ * even if there are no dockets, so that it does not reveal whether any exist. Appointing the first chief auditor is
+ * part of setup and raises no alert.
  */
 async function alertNewFallbackManagers(tx: Tx, grantIds: string[]): Promise<void> {
   const grants = grantIds.length > 0 ? await listFallbackManagerGrants(tx.db) : []
@@ -105,8 +106,9 @@ async function alertNewFallbackManagers(tx: Tx, grantIds: string[]): Promise<voi
 }
 
 /**
- * Recalculates the bars caused by an account link, name or family entry that has now changed. Otherwise a wrong value
- * would bar a reader permanently.
+ * Rechecks the access bars that were based on data which has now changed: an account's name, its link to an official,
+ * or a family record. Otherwise a user who was barred because of a data-entry error would stay barred after the error
+ * was corrected.
  */
 async function reconsiderBars(tx: Tx, changedIds: string[]): Promise<void> {
   const caused = changedIds.length > 0 ? await listBarsCausedBy(tx.db, changedIds) : []

@@ -49,8 +49,8 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...honoursFields, ...originalFields},
     adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
-    // The percentage fields are normally hidden, because the salary round publishes them. API clients may still send
-    // them, and stored values can be corrected.
+    // The salary increase percentages are normally published with the salary round, so this form hides their fields.
+    // The fields remain for API clients, and for announcements that already have percentages to correct.
     widgets: ({round, honours}, _, ctx) =>
       wantsJson(ctx) || (honours && parseHonoursPercents(honours).length > 0)
         ? {}
@@ -104,7 +104,7 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await requireCalibrationRound(ctx, deps)
-  // The draft discloses grades, so only its authors see it.
+  // An unpublished announcement would reveal officials' ratings, so only users who may edit the round can see it.
   if (!can(ctx.state.caller.ability, 'edit', roundSubject, round) && !(await findRoundHonours(deps.db, round.id)))
     throw notFound()
   await showIssuedDocument(ctx, deps, honoursAnnouncementTemplate, round.id)

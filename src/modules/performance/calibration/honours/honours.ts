@@ -1,4 +1,5 @@
-// Publishes the names of officials graded ดีเด่น and ดีมาก (AP-06).
+// Helpers for the announcement that names the officials rated outstanding (ดีเด่น) or very good (ดีมาก) in an appraisal
+// round (AP-06).
 
 import {readJson} from '#lib'
 import {roundPath} from '../../round/round.ts'

@@ -35,7 +35,7 @@ type ProgressPageData = {
   round: CalibrationRound
   counts: readonly AppraisalStatusCount[]
   directory: CalibrationUnitDirectory
-  /** The day on which people at each step were last reminded. */
+  /** The date of the latest reminder for each appraisal step, such as scoring or review, keyed by step. */
   reminded: ReadonlyMap<string, string>
 }
 
@@ -137,7 +137,10 @@ function dueText(
   return days > 0 ? t('calibration.progress.late', {day, days}) : t('calibration.progress.due', {day})
 }
 
-/** A button to remind people at each step, with the day of the last reminder. */
+/**
+ * Builds a reminder button for each appraisal step, such as scoring or review, with the date of that step's latest
+ * reminder.
+ */
 function buildReminderButtons(
   {round, reminded}: ProgressPageData,
   {waiting}: Tally,

@@ -46,7 +46,7 @@ const appraisalFacts: Subject = {
   terms: {dayOfFiscalYear},
 }
 
-/** Hundredths of a percent as a percentage. */
+/** Converts hundredths of a percent to percent, for example 8525 to 85.25. */
 const toPercent = (hundredths: number): number => hundredths / 100
 
 /**
@@ -74,7 +74,7 @@ export function buildAppraisalRuleFacts(
   }
 }
 
-/** The appraisal of one official in one round, as the rules check it. */
+/** Supplies appraisals to the compliance rule engine. Each record checked is one official's appraisal in one round. */
 export const appraisalRuleSubject: RuleSubject = {
   subject: appraisalFacts,
   record: 'AppraisalResult',

@@ -31,7 +31,7 @@ import {appraisalScoresSheet} from './scores-sheet.ts'
 
 const pageSize = 50
 
-/** Where the next page of scores begins: the score in hundredths and the id of the last form shown. */
+/** The pagination cursor of the score list: the score (in hundredths) and the ID of the last appraisal shown. */
 type Cursor = {score: number; id: string}
 
 const formatCursor = ({score, id}: {score: number | null; id: string}): string => `${score ?? 0}-${id}`
@@ -48,7 +48,7 @@ type ScoresPageData = {
   directory: CalibrationUnitDirectory
   readable: ReadonlySet<string>
   opinions: readonly ScreeningOpinionRow[]
-  /** Whether the reader records the committee's opinions. */
+  /** True if the user may record the screening committee's opinions. */
   opines: boolean
 }
 

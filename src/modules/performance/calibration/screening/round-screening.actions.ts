@@ -39,8 +39,8 @@ export async function recordRoundScreening(tx: Tx, id: string, input: Screening,
 }
 
 /**
- * Copies the screening entered in a salary round to its appraisal rounds. Except for the main round (`mainId`), a round
- * that already has a screening keeps it.
+ * Copies the screening committee's date and opinion from a salary round to the appraisal rounds on which it is based.
+ * An existing date and opinion are overwritten only in the round `mainId`.
  */
 export async function copyScreeningToAppraisalRounds(
   tx: Tx,

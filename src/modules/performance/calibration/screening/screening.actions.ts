@@ -140,8 +140,8 @@ const asScreening = ({heldOn, opinion}: Pick<AppraisalOpinionTable, 'heldOn' | '
 })
 
 /**
- * Returns the writer for an opinion. An opinion on one appraisal is recorded in its result's history, and any other
- * opinion in the round's history.
+ * Chooses the table writer that saves and logs a screening committee's opinion. An opinion on one appraisal is logged
+ * in the history of that appraisal's result, and any other opinion in the history of the round.
  */
 const getOpinionWriter = (form: AppraisalTable | null) => (form ? individualScreeningOpinions : roundScreeningOpinions)
 

@@ -58,8 +58,9 @@ export const listScreeningOpinions = (db: Reader, roundId: string) =>
 export type ScreeningOpinionRow = Awaited<ReturnType<typeof listScreeningOpinions>>[number]
 
 /**
- * Lists a round's opinions for one reader. The reasons about the reader's own appraisal are left out until its result is
- * released, because they may state the score. The row itself stays, so that a sole HR officer can finish the round.
+ * Lists the screening committee's opinions on a round for one user. If an opinion concerns the user's own unreleased
+ * appraisal, its text is hidden because it may state the score. The opinion is still listed, so that an office's only
+ * HR officer can finish the round.
  */
 export async function listOpinionsForReader(
   db: Reader,
@@ -124,7 +125,10 @@ export async function countObjectedAppraisals(db: Reader, roundId: string): Prom
   return rows.length
 }
 
-/** Whether the committee objects to an office's list or to the whole, and nobody has decided on it yet. */
+/**
+ * Returns true if the screening committee has an undecided objection to the scores of a whole office or round.
+ * Objections to individual appraisals are ignored.
+ */
 export async function hasUndecidedListObjection(db: Reader, roundId: string): Promise<boolean> {
   const row = await db
     .selectFrom('appraisalOpinion')
@@ -137,7 +141,7 @@ export async function hasUndecidedListObjection(db: Reader, roundId: string): Pr
   return row !== undefined
 }
 
-/** The name of the official a form belongs to; undefined if the round has no such form. */
+/** Finds the name of the official whom an appraisal concerns. Returns undefined if the round has no such appraisal. */
 export async function findAppraiseeName(db: Reader, roundId: string, id: string): Promise<string | undefined> {
   const row = await db
     .selectFrom('appraisal')

@@ -39,8 +39,8 @@ const createScoreCounter = (by: 'unit' | 'assessor') =>
 const cells = {unit: createScoreCounter('unit'), assessor: createScoreCounter('assessor')}
 
 /**
- * Counts forms with a score by grade and chart column, for each unit or each assessor. `all`: the whole round, not only
- * the offices whose scores the reader may know.
+ * Counts scored appraisals by rating and histogram column, for each unit or each appraiser. If `all` is true, the whole
+ * round is counted; otherwise only the offices whose scores the user may see.
  */
 export async function countAppraisalScores(
   db: Reader,

@@ -1,4 +1,5 @@
-// The short forms of a personnel file: `?card=` limits the form for a correction to the fields of one card of the file.
+// A personnel file's page is divided into cards, such as contact details. The `?card=` parameter limits the correction
+// form to the fields of the named cards.
 import type {Problem} from '#lib'
 import type {FormValues} from '#web'
 import {officialPath} from '../official.ts'
@@ -35,7 +36,10 @@ export function listFieldsOutsideCards(cards: readonly PersonnelFileCard[]): str
     .filter((name) => !inside.includes(name))
 }
 
-/** Completes what a short form sent with the stored values of all other fields, as the whole form would send them. */
+/**
+ * Fills the request body with stored values for the fields outside the edited cards, so that a partial personnel form
+ * can be validated like the full form.
+ */
 export function fillOmittedCardFields(
   body: OfficialFormBody,
   cards: readonly PersonnelFileCard[],

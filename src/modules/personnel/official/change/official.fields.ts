@@ -81,7 +81,10 @@ const absence = {
   disciplinaryCaseOpenedOn: rawField('date', {optional: true, help: true}),
 }
 
-/** The fields for how new values are meant (a change, or a correction of a mistake) and from which day they count. */
+/**
+ * Builds the fields that ask whether an edit is a real change or the correction of a mistake, and from which date it
+ * applies.
+ */
 const mannerFields = (kind: string) => ({
   [`${kind}Manner`]: rawField('radios', {
     options: (t) => buildTranslatedOptions(datedEditTypes, 'official.manner', t),
@@ -144,7 +147,8 @@ const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Ob
 
 /** The fields of each card of the file. The reason and the confirmations belong to the form of every card. */
 export const cardFields = {
-  // Programs may send the telephone and email with `?card=person`, so that card has these fields too.
+  // API clients may send the telephone and email with `?card=person`, so the personal details card accepts these fields
+  // too.
   person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(officialContactFields)],
   contact: namesOf(officialContactFields),
   post: namesOf(post, mannerFields('posting'), {salary}, mannerFields('salary')),

@@ -91,8 +91,8 @@ function syncPositionDates(sent: CorrectionInput): CorrectionInput {
 }
 
 /**
- * Builds the official's current row after the change. The kinds in `later` keep their values, because their change
- * starts in the future or is already superseded by a newer change.
+ * Builds the official's current row after an edit. `later` names the parts (posting, salary or status) that keep their
+ * current values, because the edit starts in the future or is older than another recorded change.
  */
 function buildCurrentRow(row: OfficialRow, newValues: ParsedOfficialForm, later: DatedKind[]): OfficialRow {
   const unchanged = later.flatMap((kind) => fieldsByDatedKind[kind].map((field) => [field, row[field]]))

@@ -1,4 +1,5 @@
-// A file is linked to its numbered post by the post's number and title, so a corrected title can make the post vacant.
+// An official is linked to a position by its number and title. Correcting the title in the personnel file can therefore
+// break the link and leave the position vacant.
 import {type Reader, rowById, type Translate} from '#core'
 import type {Consequence} from '#web'
 import type {OfficialRow} from '../official-row.ts'

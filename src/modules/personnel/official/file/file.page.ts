@@ -44,7 +44,8 @@ function buildMenuAndTabs(content: Content, t: Translate) {
   return {
     menu: [
       ...(print ? [{label: t('official.paper.link'), href: print, icon: 'printer'}] : []),
-      // If the user cannot correct the file, the owner's link is the page's main action instead of a menu item.
+      // The hyperlink to the official's self-service page is a menu item only if the user may correct the file.
+      // Otherwise it is the page's main button.
       ...(owner && correction ? [{label: t('entry.owner.link'), href: owner, icon: 'user'}] : []),
       ...changeMenu,
       ...entryMenu.narrow.map((link) => ({...link, icon: 'lock'})),
@@ -172,7 +173,7 @@ function buildCurrentParts(
   return {
     values: valuesOfToday(file, may),
     notices: noticesOf(file, may, today, t),
-    // Only the JSON has `person`. The page shows these facts on two cards.
+    // `person` is for API clients only. The HTML page shows the same values in `personal` and `contact`.
     person: personFacts(file, may, t, ['education', 'phone', 'email']),
     personal: personFacts(file, may, t, ['education']),
     contact: textFacts(file, may, t, ['phone', 'email']),
@@ -219,7 +220,9 @@ function buildPastParts(then: PastOfficial, statuses: readonly StatusRow[], may:
   }
 }
 
-/** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
+/**
+ * Returns the official's fields that the user may see, for API clients. Dates are in ISO format and pay is in satang.
+ */
 function valuesOfToday({row, maskedId}: OfficialFile, may: CanReadField): Record<string, unknown> {
   const readable = loggedOfficialFields.filter(may).map((field) => [field, readOfficialField(row, field)])
   return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}

@@ -51,7 +51,10 @@ export type OfficialFile = OfficialSummary & {
   documents: (FileView & {kind: string | null; mediaType: string})[] | null
   hasPhoto: boolean
   panels: Panel[]
-  /** Whether somebody else in service holds a post with this number. Checked only for those who keep the register. */
+  /**
+   * True if another serving official has the same position number. It is checked only for users who may correct this
+   * personnel file.
+   */
   postShared: boolean
   maskedId: string | null
 }

@@ -135,8 +135,8 @@ const formatRemovedNote = ({removed, supersededAt}: PersonnelEntry, t: Translate
   t(removed === 1 ? 'entry.timeline.removed' : 'official.dated.supersededAt', {at: supersededAt ?? ''})
 
 /**
- * Collects what the timeline is made of: dated rows, entries, the orders behind them, and events without a row. For a
- * past moment it includes only what was known then, without later corrections.
+ * Collects the data for an official's career timeline: postings, salaries, statuses, file entries, personnel orders and
+ * certificates. For a past date, it includes only what was known then, without later corrections.
  */
 export function collectCareerTimelineSources(
   at: OfficialSummary,

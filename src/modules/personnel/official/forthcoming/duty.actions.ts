@@ -70,8 +70,9 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
 }
 
 /**
- * Returns a test for the roles that an absent official keeps because they start on or after the expected arrival. A
- * future role granted during the absence is also kept until its start date, which leaves time to record the order.
+ * Returns a predicate for the user roles that are not revoked although the official is away: roles that start on or
+ * after the official's expected arrival. A future role granted during the absence is also kept until its start date, so
+ * that HR has time to record the order for the arrival.
  */
 function buildUpcomingRoleTest(begun: ServiceTimeline, expected: ServiceTimeline, today: Day): EndedDuty['stays'] {
   const away = begun.statuses.at(-1)

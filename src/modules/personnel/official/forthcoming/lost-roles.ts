@@ -73,7 +73,8 @@ async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
 
 export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const changed = new Set(events.filter(({type}) => dutyChangeEventPattern.test(type)).map(({subjectId}) => subjectId))
-  // an order of retirement for a later day extends service as soon as it is issued
+  // Also check officials with a pending retirement order. An order that sets a later retirement date extends their
+  // service as soon as it is issued, so roles ended at retirement age may need restoring.
   if (events.some(({subject}) => subject === 'Order'))
     for (const {officialId} of await selectPendingOrderLines(tx.db).where('action', '=', 'retire').execute())
       changed.add(officialId)

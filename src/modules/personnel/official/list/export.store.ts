@@ -38,7 +38,8 @@ export async function loadOfficialExportBatch(
   if (!last) return {rows: [], last}
   const ids = pluckIds(listed)
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
-  // checked row by row, because a condition on units would lead the database to a slow plan next to so many ids
+  // Check permissions in code, row by row. Combining a SQL condition on units with such a long list of IDs makes the
+  // database choose a slow query plan.
   const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
   const byId = new Map((await withEducation(db, allowed)).map((row) => [row.id, row as OfficialRow]))
   return {rows: ids.flatMap((id) => byId.get(id) ?? []), last}

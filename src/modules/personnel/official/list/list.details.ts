@@ -50,7 +50,8 @@ export async function openStaffList(
   const details = hasRoster ? pickRosterParameters(query) : []
   const choose = once(() => staffListToRosterChoice(query, filter, moment?.asOf ?? null, ability))
   const open = once(() => openRoster(deps, ability, 'read', choose()))
-  // The index contains only the stored status, which ignores approved study leave.
+  // Filtering by 'at work' or 'on study leave' must take approved study leave into account. The list's database index
+  // cannot do that, because it holds only the status stored in the personnel file.
   const dependsOnLeave =
     hasRoster &&
     (filter.only.status === atWork || filter.only.status === onStudyLeave) &&
@@ -69,7 +70,10 @@ export async function openStaffList(
   const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
   const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
 
-  /** The further columns with the cells of each row, the chips of the further filters, and the notes on the figures. */
+  /**
+   * Loads the staff list's optional parts: the extra columns with their values, the badges that show extra filters, and
+   * the notes that explain the figures.
+   */
   async function readDetailedParts(rows: NonNullable<typeof list.rows>) {
     const roster = await open()
     const {choice} = roster

@@ -98,7 +98,7 @@ async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, d
     for (const {row, values} of some) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
 }
 
-/** The officials at a past moment, as the list shows them. */
+/** Loads the officials to export when the staff list is viewed as of a past date. */
 async function* pastRows(
   deps: Deps,
   caller: Caller,
@@ -117,7 +117,7 @@ async function* pastRows(
   }
 }
 
-/** What the list shows for the same filter, limited to those who may be exported. */
+/** Loads the officials who match the staff list's filter and whom the user may export. */
 async function buildSelection(
   {db, keys}: Deps,
   ability: Ability,
@@ -140,7 +140,7 @@ function unitOf(ability: Ability, unit: string, directory: UnitDirectory): strin
   return [...directory.keys()].find((id) => reached?.has(id) ?? true) ?? ''
 }
 
-/** Everybody who had entered service by this day, with what was true then. */
+/** Loads all officials who had entered service by the date, with their posting, pay and status on that date. */
 async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: OfficialExportSelection, day: Day) {
   const isToday = day === clock.today()
   for (let from: OfficialListCursor | null = null; ; ) {

@@ -106,14 +106,15 @@ async function readPage<Row>(
   const more = found.length > officialListPageSize
   const rows = more ? found.slice(0, officialListPageSize) : found
   if (!back) return {rows, earlier: from !== null, later: more}
-  // back at the beginning, the page is filled up, so that the first page is always the same
+  // When paging backwards reaches the start of the list, load the first page afresh, so that it is full and always has
+  // the same rows.
   if (!more) return readPage(list, null, false)
   return {rows: rows.reverse(), earlier: true, later: true}
 }
 
 /**
- * The first officials by name that an ability may correct, found by part of a name, position title or position
- * number.
+ * Searches the officials whose files the user may correct, by part of a name, position title or position number.
+ * Returns at most `limit` matches, sorted by name.
  */
 export async function searchCorrectableOfficials(db: Reader, ability: Ability, text: string, limit: number) {
   const scope = resolveOfficialScope(ability, 'correct')

@@ -20,9 +20,9 @@ const scopes = new WeakMap<Ability, Map<string, OfficialScope>>()
 let lastKey = 0
 
 /**
- * The officials on whom an ability allows an action, as units and the id of one official. The rules of this module
- * have no other form.
- * @throws Error for any other rule, because a list could not apply it
+ * Converts the user's permission rules for an action on officials into a list of unit IDs, plus the user's own official
+ * ID.
+ * @throws Error if a rule has any other type of condition, because list queries could not enforce it.
  */
 export function resolveOfficialScope(ability: Ability, action: 'read' | 'export' | 'correct'): OfficialScope {
   const cached = scopes.get(ability) ?? new Map<string, OfficialScope>()
@@ -169,9 +169,9 @@ const seekCost = 16
 export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: boolean}
 
 /**
- * Whether to scan the index of all names, which passes over other units' staff, instead of seeking each unit
- * separately. Of `all` officials, `reached` are in the queried units and `shown` match the filter. A text search uses
- * the search buckets, unless the units have fewer people than one page would read from the buckets of a common term.
+ * Chooses the query strategy for the staff list. Returns true to scan all officials in name order, or false to query
+ * each unit separately. `all` is the total number of officials, `reached` the number in the queried units, and `shown`
+ * the number that match the filter. A text search queries units separately only if they have few staff.
  */
 export function shouldScanAllOfficials(
   {units, isSearched}: OfficialQueryExtent,

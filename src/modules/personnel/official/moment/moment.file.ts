@@ -1,5 +1,5 @@
-// A file as of a past moment. It shows only dated values and those that never change, because the others are known
-// only for today.
+// Reconstructs a personnel file as of a past date. It includes only values that have a history, such as salary, or that
+// never change, such as the birth date. Other values are known only for today.
 import type {Day} from '#thai'
 import {endOfDay, isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
 import {getDisplayNameAsOf} from '../../entry/name-history.ts'

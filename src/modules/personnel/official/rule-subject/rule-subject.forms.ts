@@ -9,7 +9,9 @@ import {probationEvaluationPath, probationRule} from '../../probation/probation.
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 
-/** Finds the form on which a compliance result about an official can be resolved. */
+/**
+ * Finds the form on which a user can fix a rule breach that a compliance check found in an official's personnel file.
+ */
 export const findOfficialResolutionForm: RuleSubject['mend'] = async (id, fact, context) => {
   const {deps, caller, ruleId, occurrence, isPast} = context
   const {ability, actor} = caller

@@ -5,7 +5,10 @@ import {retirementDay} from '../../retirement/retirement.ts'
 import type {CircumstancePastTable, OfficialTable} from '../../tables.ts'
 import {personnelTypes} from '../official.ts'
 
-/** The fact that every subject of the civil-service rules declares. If it is missing, the person is a civil servant. */
+/**
+ * The staff category as an input to compliance rules. Every record type that the civil service rules check declares it.
+ * A missing value means a civil servant.
+ */
 export const personnelTypeFact: Fact = {
   type: 'text',
   values: personnelTypes,

@@ -68,7 +68,8 @@ type View<R> = {
   kinds: Record<OfficialFilterColumn, string>
   joins: SqlFragment
   /**
-   * An additional SQL condition. `leads` means that it is selective on the joined rows, so no other index is forced.
+   * An additional SQL condition. Set `leads` if the condition narrows the joined rows so much that the database should
+   * start from it; the query then forces no index.
    */
   where: SqlFragment & {leads: boolean}
 }
@@ -275,7 +276,8 @@ export function buildPastOfficialsView(
       ? 'dated.superseded_at is null'
       : 'dated.recorded_at < ? and (dated.superseded_at is null or dated.superseded_at >= ?)'
   const values = end === null ? [asOf] : [end, end, asOf]
-  // the latest row that had begun and was known, found by the index over official and day
+  // Join each official to their latest posting or status row that had started by `asOf` and was recorded by `knownOn`.
+  // The subquery uses the index on official and date.
   const joined = (name: string) => ` left join official_${name} ${name} on ${name}.id = (select dated.id
     from official_${name} dated where dated.official_id = official.id and ${known}
     and (dated.valid_from is null or dated.valid_from <= ?) order by dated.valid_from desc, dated.id desc limit 1)`

@@ -2,7 +2,10 @@
 import {addDays, addMonths, type Day, daysBetween, getDayOfMonth, monthOf, yearOf} from '#thai'
 import {leftService, resolveOfficialStatus, type StoredStatus} from '../official-status.ts'
 
-/** A time out of service. `from` is null if the file does not say when it began, `backOn` while it lasts. */
+/**
+ * A period in which an official was out of service. `from` is null if the start date is not recorded, and `backOn` is
+ * null if the official has not returned.
+ */
 export type ServiceBreak = {from: Day | null; backOn: Day | null}
 
 type Status = StoredStatus & {validFrom: Day | null}
@@ -38,7 +41,7 @@ export const listServiceBreaksFromFile = (
     away,
   )
 
-/** The break of somebody who has left and not come back. */
+/** Finds the break in service from which the official has not returned, if any. */
 export const findOngoingServiceBreak = (breaks: readonly ServiceBreak[]): ServiceBreak | undefined =>
   breaks.find(({backOn}) => backOn === null)
 

@@ -66,16 +66,17 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
 }
 
 /**
- * Creates the mandates of an issued order; each has its own start and end dates, whenever the order is applied. A
- * mandate approved in Mukda needs no confirmation. A second person must confirm a mandate that was recorded from paper
- * or approved by its own holder. A correcting or cancelling order ends the original order's mandates.
+ * Creates the mandates (rights to act or sign for someone else) that an issued personnel order grants. Each mandate has
+ * its own start and end dates, regardless of when the order is applied. A second user must confirm a mandate if the
+ * order was entered from paper, or was approved by the person who receives the mandate. A correcting or cancelling
+ * order ends the original order's mandates.
  */
 export async function createOrderMandates(tx: Tx, order: OrderTable): Promise<void> {
   if (undoesAnotherOrder(order.kind)) await endMandatesByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
   await createLineMandates(tx, order, await listOrderLines(tx.db, order.id))
 }
 
-/** How a mandate cites its order. */
+/** Builds the order number and date that a mandate stores as its legal basis. */
 export const buildMandateOrderCitation = (order: OrderTable) => ({
   orderNumber: `${order.issuer} ที่ ${formatOrderNumber(order)}`,
   orderedOn: order.orderedOn ?? order.effectiveOn,

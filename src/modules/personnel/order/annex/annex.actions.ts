@@ -229,7 +229,8 @@ export async function checkAnnex(
   )
   const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
   const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
-  // the lines of a correction are checked on the day it takes effect
+  // Skip validation for an order that corrects or cancels another order. Its lines are validated on its effective date
+  // instead.
   const found = undoesAnotherOrder(order.kind)
     ? []
     : await validateOrderLines(db, order, [...lines, ...fitting], officials)
@@ -305,8 +306,8 @@ export async function annexIntake(
 }
 
 /**
- * Calculates an annex's version from its parsed rows, because a colleague's saved import choice for another file can
- * change how this file is parsed.
+ * Calculates a version number for an uploaded annex workbook, to detect changes between preview and import. It hashes
+ * the parsed rows rather than the file, because shared import settings can change how the same file is parsed.
  */
 export function calculateAnnexVersion({rows}: ParsedTable<ParsedAnnexField>): number {
   const read = rows.filter(({problems}) => problems.length === 0).map(({values}) => values)

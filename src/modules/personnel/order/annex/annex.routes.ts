@@ -1,5 +1,5 @@
-// The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
-// are returned with the reasons.
+// Routes for filling a draft personnel order's list of officials (its annex) from a workbook. Valid rows are added to
+// the draft, and invalid rows are returned with the reasons.
 import {type Deps, recordReadAccess, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
@@ -84,7 +84,10 @@ type AnnexPageInput = {
   version: number
 }
 
-/** What each row would do. Rows with problems come first, because somebody has to correct them. */
+/**
+ * Builds the preview of an uploaded annex workbook, with the outcome of each row. Invalid rows come first, because the
+ * user has to correct them.
+ */
 function annexPage(
   order: OrderTable,
   {file, annex, directory, reading, sheets, version}: AnnexPageInput,
@@ -154,7 +157,7 @@ function annexPage(
   }
 }
 
-/** What the line changes for the official, in one sentence. */
+/** Describes in one sentence what a line of a personnel order changes for the official. */
 const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Translate): string =>
   [
     formatPositionName({

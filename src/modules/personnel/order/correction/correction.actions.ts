@@ -1,4 +1,5 @@
-// Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
+// Corrects typing errors in a personnel order that was entered from paper and is already in force. Either the order's
+// heading or one of its lines can be corrected.
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Message, notFound} from '#lib'
 import {isOwnMatter} from '#services/from-paper'
@@ -157,7 +158,7 @@ async function lockCorrectableOrder(tx: Tx, id: string, version: number): Promis
   return order
 }
 
-/** The columns that say who signed, and with whose power. */
+/** The columns of a personnel order that identify its signer and the authority under which it was signed. */
 const signature = ['signedByName', 'signedByPost', 'orderedOn', 'issuer', 'orderedBy'] as const
 
 const nothingChangedRefusal = () => invalidField('', 'official.form.nothingChanged')
@@ -207,8 +208,9 @@ async function assertMovable({db, actor}: Tx, order: OrderTable, next: OrderTabl
 }
 
 /**
- * Lists the entries to reapply after a heading correction: all entries if the effective date changed or, if the number
- * changed, current contract renewals numbered after the order.
+ * Lists the lines of a personnel order that must be applied again after its heading is corrected. If the effective date
+ * changed, that is every line. If the order's number changed, it is the renewals of current contracts whose contract
+ * number is derived from the order's number.
  */
 async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Promise<OrderLineTable[]> {
   const lines = await listOrderLines(db, order.id)

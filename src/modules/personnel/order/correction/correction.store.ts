@@ -4,8 +4,8 @@ import {datedTables} from '../../official/official-file.store.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /**
- * Gives new ids to the superseded rows that these entries wrote, so that the entries can write new rows under their own
- * ids.
+ * Frees the IDs of personnel order lines so that the lines can be applied again after a correction. A line writes
+ * personnel file rows under its own ID, so the superseded rows from the first application are given new IDs.
  */
 export async function releaseOrderLineRowIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
   await inBatches(

@@ -71,7 +71,7 @@ export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOr
     appliedAt: null,
   }
   const [line = bare] = await fillLinesFromPositions(db, await linkLinesToPositions(db, [bare], people))
-  // a change of pay alone begins no earlier than the salary that it changes
+  // If the order changes only pay, it cannot take effect before the start date of the salary that it adjusts.
   const since =
     line.toSalary !== null && !statusAfterOrderAction[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
   const effectiveOn = since > input.effectiveOn ? since : input.effectiveOn

@@ -1,4 +1,5 @@
-// Orders of discipline. They are drafted and signed in a secret docket, and come into the register only as issued.
+// Types for disciplinary orders. These orders are drafted and signed in a secret case file, and appear in the personnel
+// register only once they are issued.
 import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import type {Day} from '#thai'

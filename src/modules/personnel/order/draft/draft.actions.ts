@@ -112,8 +112,8 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
     ...heading,
     ...toOrderHeadingColumns(order.kind, heading),
     ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
-    // The user who chooses the order to undo becomes the author, and so must leave the draft to a colleague if it
-    // concerns that user.
+    // A user who changes which order this draft corrects or cancels becomes the draft's author. If the chosen order is
+    // about that user, a colleague must then take over the draft.
     ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }
   if (order.origin === 'recorded') await updateRecordedOrderNumber(tx, deps, order, {...order, ...changes})

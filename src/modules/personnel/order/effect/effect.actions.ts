@@ -105,7 +105,10 @@ export class OrderBlockedError extends Refusal {
   }
 }
 
-/** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
+/**
+ * Saves the reasons why a personnel order could not be applied, so that HR can fix them. The order is retried every
+ * night.
+ */
 async function recordBlockingProblems(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const text = JSON.stringify(problems)

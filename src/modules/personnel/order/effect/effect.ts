@@ -30,7 +30,10 @@ import {findBackdatedPromotions} from './late-rows.ts'
 
 type Values = OfficialValues & {positionId: string | null}
 
-/** The values of the official from the day of the order on. What the line leaves open stays as it is. */
+/**
+ * Returns an official's values after a line of a personnel order takes effect. Fields that the line does not set keep
+ * their current values.
+ */
 export function officialValuesAfterLine(line: OrderLineTable, row: OfficialRow, on: Day): Values {
   const input = pickValuesSetByLine(line, on)
   const isNamed = input.positionNumber !== undefined
@@ -78,7 +81,8 @@ export async function validateOrderLines(
   const ids = lines.map(({officialId}) => officialId)
   const on = order.effectiveOn
   const paid = await loadSalariesFromDate(db, lines, on)
-  // an appointment may share its day with the increase of a round; two salaries of any other kind contradict each other
+  // Two salary changes for one official on the same date conflict, unless one comes from an appointment and the other
+  // from a salary round.
   const clashes = ({officialId, action}: OrderLineTable): Message[] =>
     paid
       .get(officialId)
@@ -113,9 +117,10 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
   })
 
 /**
- * Lists the problems that prevent an order from being issued. A correcting or cancelling order is checked only for
- * later changes that depend on the original, and for its mandates, which start automatically. Its other entries would
- * conflict with the original, which stays in force until the effective date.
+ * Lists the problems that prevent a personnel order from being issued. For an order that corrects or cancels another,
+ * only two things are checked now: whether later changes depend on the original order, and any acting or delegated
+ * authority that it grants. Its other lines cannot be checked yet, because they would conflict with the original, which
+ * stays in force until the effective date.
  */
 export async function validateOrderBeforeIssue(
   db: Reader,
@@ -176,7 +181,8 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   problems.push(...validateLinePositionLevel(line, row))
   for (const kind of listDatedKindsWritten(line)) {
     const last = latest[kind] ?? null
-    // a newcomer's file may have been made with the post and the day of this very order
+    // For an official who moves in, an existing row with the same date is not a conflict, because HR may have created
+    // the personnel file from this very order.
     if (movesIn && !latest.status && last === on) continue
     if (last !== null && last >= on) add(`later.${kind}`, {day: last})
   }
@@ -185,7 +191,7 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
 
 /** Checks that the position type and level fit together after an entry, which may set only one of them. */
 export function validateLinePositionLevel(line: OrderLineTable, row: OfficialRow): Message[] {
-  // the day has no bearing on type and level
+  // Any date can be passed here, because the date does not affect the position type or level.
   const values = pickValuesSetByLine(line, row.enteredOn)
   if (!values.positionType && !values.positionLevel) return []
   if (row.personnelType !== civilServant)

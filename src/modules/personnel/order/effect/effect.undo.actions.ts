@@ -114,8 +114,8 @@ async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderL
 }
 
 /**
- * Whether an entry was entered manually rather than calculated. No later salary depends on such an entry: salaries are
- * absolute amounts, and rounds calculated from it are amended.
+ * Returns true if a line of a personnel order was entered by hand rather than calculated. Later salary changes do not
+ * block undoing such a line, because each salary is stored as a full amount and affected salary rounds are amended.
  */
 const isManualLine = (line: OrderLineTable) =>
   orderActions.some((each) => each === line.action) && !parseIncreaseFigures(line)
@@ -165,7 +165,8 @@ async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<M
 }
 
 /**
- * The applied orders behind the dated rows of these officials, by the id of the row: number and year, or the subject.
+ * Maps the IDs of officials' posting, salary and status rows to the personnel order that wrote each row. An order is
+ * given by its number and year, or else by its subject.
  */
 async function ordersOfRows(db: Reader, officialIds: string[]): Promise<Map<string, string>> {
   const found = new Map<string, string>()

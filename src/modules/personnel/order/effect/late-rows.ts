@@ -66,8 +66,8 @@ export async function propagateBackdatedChanges(
   const paid = giving.filter(
     ({line}) => latest.get(line.officialId)?.id !== line.id || parseIncreaseFigures(line)?.restated,
   )
-  // Of two rows with the same date the higher id wins, but an entry's id dates from when it was typed, so a new row may
-  // be needed.
+  // When two salary rows share a date, the row with the higher (newer) ID applies. An order line's row reuses the
+  // line's ID, which was created at drafting and may be the lower one. In that case, add a row with a fresh ID.
   const onDay = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(paid), on)
   const salaries = paid.flatMap(({line}) => {
     const own = onDay.get(line.officialId)?.id === line.id ? [] : [{validFrom: on, salary: line.toSalary}]

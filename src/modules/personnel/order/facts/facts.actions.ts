@@ -6,10 +6,10 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {LineFacts} from './facts.fields.ts'
 
 /**
- * Records the facts that the law needs about an official in an order, before or after the order is issued. What the
- * order does is not changed.
- * @throws Refusal not-found, forbidden; conflict when the order no longer binds anybody or was changed meanwhile;
- * invalid for a day in the future
+ * Records the details that compliance rules need about an official in a personnel order, such as whether the official
+ * consented. This is allowed before or after issue, and does not change the order's effect.
+ * @throws Refusal not-found or forbidden; conflict if the order is no longer active or has changed; invalid for a
+ * future date.
  */
 export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts): Promise<void> {
   const {line, order} = await lockLine(tx, lineId)
@@ -35,7 +35,10 @@ async function lockLine(tx: Tx, lineId: string): Promise<{line: OrderLineTable; 
 
 type FactsPayload = Record<string, string | number | boolean | null | undefined>
 
-/** The answers as they are stored. Questions that were not asked are left out. */
+/**
+ * Converts the answers on an order line's compliance form to database columns, omitting the questions that the form did
+ * not ask.
+ */
 const toStoredAnswers = (payload: FactsPayload): Record<string, string | number | null> =>
   Object.fromEntries(
     Object.entries(payload).flatMap(([field, value]) =>

@@ -96,7 +96,10 @@ function budgetOf(orders: OrderWithPeople[]): string {
   return [...totals, ...(over.length > 0 ? over : ['ไม่มีส่วนราชการใดเกินวงเงินของตน'])].join(' ')
 }
 
-/** The passages with amounts or results, which not every reader of the request may see. */
+/**
+ * The headings of the memorandum's sections that state pay or appraisal results. These sections are hidden from users
+ * who may not see pay.
+ */
 export const payLabels = ['ข้อเท็จจริง', 'วงเงิน'] as const
 
 const defaultWording = `

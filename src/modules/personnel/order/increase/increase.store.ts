@@ -5,7 +5,10 @@ import {parseIncreaseTerms} from './increase.ts'
 
 type Draft = Pick<OrderTable, 'kind' | 'effectiveOn' | 'correctsOrderId'> & {poolId: string; salaryRoundId: string}
 
-/** Finds the order that a round drafts again: the latest one about any of these people that was discarded or rejected. */
+/**
+ * Finds the order that a salary round's new draft replaces: the round's latest discarded or rejected order that names
+ * any of the same officials.
+ */
 export async function findReplacedSalaryOrder(db: Reader, draft: Draft, officialIds: ReadonlySet<string>) {
   const earlier = await db
     .selectFrom('personnelOrder')

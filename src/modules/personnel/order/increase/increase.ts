@@ -52,9 +52,12 @@ export type IncreaseTerms = {
   /** Where the money beyond the budget comes from. */
   funding: string | null
   screening: string
-  /** What the round warned of when the order was proposed. */
+  /** The salary round's warnings at the time when the order was submitted for approval. */
   warnings?: string
-  /** The orders that must be issued first. Special pay cites the first of them. */
+  /**
+   * The IDs of the orders that must be issued before this order. A special pay order cites the first order in this list
+   * as its basis.
+   */
   waitsFor: string[]
   arrearsUntil: Day | null
 }
@@ -67,11 +70,14 @@ export type SalaryRounds = {
   outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
   /** Replaces outdated drafts. `href` is the page to redirect to if nothing can be submitted yet. */
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
-  /** Whether the official's increase in the round matches the table of their pool. */
+  /** Returns true if the official's salary increase matches the table of increase percentages for their budget pool. */
   followsTable(db: Reader, roundId: string, officialId: string): Promise<boolean>
   /** Lists the warnings that the user must confirm before an order of this round is issued. */
   questions(db: Reader, roundId: string): Promise<Message[]>
-  /** Returns the links by which this reader can amend the results that an issued order still determines. */
+  /**
+   * Returns hyperlinks with which the user can amend the salary increases in an issued order, except increases that a
+   * later order has replaced.
+   */
   amendmentLinks(db: Reader, ability: Ability, orderId: string): Promise<{text: string; href: string}[]>
 }
 

@@ -56,7 +56,10 @@ export async function linkLinesToPositions(
 const fillsPost = ({action}: OrderLineTable): boolean =>
   action !== 'second' && datedKindsByAction[action].includes('posting')
 
-/** Fills in the unit, title and type of the post where a line leaves them open. */
+/**
+ * Fills each order line's empty unit, position title and position type from the registered position to which the line
+ * refers.
+ */
 export async function fillLinesFromPositions(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
   const posts = await postsOf(db, lines)
   return lines.map((line) => {
@@ -132,7 +135,7 @@ async function findUnavailablePositions(
   return found
 }
 
-/** Problems with posts that two lines of the same order name. */
+/** Reports positions that one personnel order assigns to more than one official. */
 function findDuplicatePositions(lines: readonly OrderLineTable[]): Map<string, Message[]> {
   const found = new Map<string, Message[]>()
   const posts = Map.groupBy(
@@ -174,7 +177,7 @@ async function postsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Ma
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** Those of these officials who leave their posts by an order in force, on this day or before. */
+/** Filters official IDs to those whom an issued personnel order removes from their position on or before the date. */
 export async function listOfficialsVacatingByOrder(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
@@ -189,8 +192,8 @@ export async function listOfficialsVacatingByOrder(db: Reader, officialIds: stri
 }
 
 /**
- * The posts that other orders, issued or under way, fill on a day. Maps `postKey` to the number or subject of the
- * order.
+ * Finds the positions that other issued or pending personnel orders fill on a date. Maps each position's key to that
+ * order's number or subject.
  */
 async function findPositionsFilledByOtherOrders(db: Reader, orderId: string, numbers: string[], on: Day) {
   const rows = await readInBatches(numbers, (batch) =>

@@ -136,7 +136,7 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
   const fields: object = acting ?? (does === 'renew' ? renewalFields : orderLineFields)
   const typed = ctx.query.q ?? body.q
   const q = typeof typed === 'string' ? typed.trim().slice(0, 100) : ''
-  // searched once, and only if the form is shown
+  // Search for officials lazily and at most once, because the results are needed only when the form is displayed.
   let search: ReturnType<typeof loadOrderLineOptions> | undefined
   const found = () =>
     (search ??= loadOrderLineOptions(

@@ -25,7 +25,7 @@ export type NewOrderLine = Omit<LineFormInput, OptionalField> & Partial<Pick<Lin
  */
 export type OrderLineInput = NewOrderLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
 
-/** A line that names an official and leaves everything else open. */
+/** Creates the input for a line of a personnel order with only the official set and every other field null. */
 export const blankOrderLine = (officialId: string): NewOrderLine => ({
   officialId,
   toUnitId: null,

@@ -20,7 +20,7 @@ import {listOfficialsVacatingByOrder} from './line.posts.store.ts'
 import {loadSalariesFromDate} from './line.store.ts'
 import type {OrderLineInput} from './line.ts'
 
-/** A line with its official's values on the day before the order, and from its day on. */
+/** A line of a personnel order, with the official's values before and after the order takes effect. */
 type Change = {line: OrderLineTable; before: OfficialRow; after: OfficialRow}
 
 async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]): Promise<Change[]> {

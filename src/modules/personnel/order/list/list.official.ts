@@ -60,7 +60,7 @@ const modelOf = <Item>(items: Item[], t: Translate) => {
   return {items: items.slice(0, maxExpandedOrders), folded}
 }
 
-/** The order behind each dated row or entry, by the id of the row. */
+/** Maps the ID of each personnel file row that an order wrote to a text that cites that order. */
 const byRow = (orders: readonly PersonnelFileOrder[], describe: (order: OwnOrder) => string): Map<string, string> =>
   new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, describe(order)] as const)))
 

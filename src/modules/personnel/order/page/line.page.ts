@@ -28,7 +28,10 @@ export type OrderLinesData = {
   warnings: LineWarning[]
   /** The new department details of officials who transfer to another department, by entry id. */
   belongings: ReadonlyMap<string, DepartmentAffiliation>
-  /** The limits of the power that a line gives, by line. */
+  /**
+   * For each line of the personnel order that grants signing authority, a description of that authority's limits, keyed
+   * by line ID.
+   */
   limits: ReadonlyMap<string, string>
 }
 

@@ -84,7 +84,9 @@ type OrderPageData = OrderLinesData & {
   aboutReader: boolean
   signerNote: string | null
   requestId: string | null
-  /** The request with the text that the signer changed by hand. */
+  /**
+   * The ID of the approval request that holds the order's text from before the signer's handwritten changes, or null.
+   */
   changedRequestId: string | null
   problems: LineProblem[]
   /** The reason why the order was returned or rejected, if the user may read its approval request. */
@@ -180,7 +182,10 @@ function linesPage({order, asked: {q, after}, lines, count}: OrderPageData, t: T
   }
 }
 
-/** The problems to solve before a draft can go on, or why an issued order could not take effect. */
+/**
+ * Builds the notice that lists the problems which block a draft personnel order, or which prevented an issued order
+ * from taking effect.
+ */
 function noticeOf({order, problems, people}: OrderPageData, t: Translate) {
   if (isDisciplinaryOrderKind(order.kind)) return callout('info', t('order.secret'), t('order.ofDiscipline'))
   if (problems.length === 0) return null
@@ -202,7 +207,10 @@ function noticeOf({order, problems, people}: OrderPageData, t: Translate) {
   }
 }
 
-/** Names the lines with warnings on other pages of the list. Those on this page have a warning at their line. */
+/**
+ * Lists the warnings for the order's lines that are not on the current page. Lines on the current page show their own
+ * warnings.
+ */
 function payNoticeOf({order, lines, warnings, people}: OrderPageData, ability: Caller['ability'], t: Translate) {
   const here = new Set(lines.slice(0, orderLinesPerPage).map(({id}) => id))
   const items = warnings.flatMap(({id, place, officialId}) => {
@@ -339,7 +347,10 @@ async function acceptsAnnex(db: Reader, order: OrderTable): Promise<boolean> {
   return action !== null && annexColumns(action) !== null
 }
 
-/** The problems of a draft as of today, or those that held up an issued order on its day. */
+/**
+ * Lists a draft order's current validation problems or, for an issued order, the problems that prevented it from being
+ * applied on its effective date.
+ */
 async function problemsNow({db}: Deps, order: OrderTable): Promise<LineProblem[]> {
   if (order.state === 'draft') return validateOrderBeforeIssue(db, order)
   return order.heldUp === null ? [] : readJson(order.heldUp)

@@ -94,7 +94,10 @@ export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
   }
 }
 
-/** The request that has frozen an order. `isLegacy`: the request dates from before wording could be edited. */
+/**
+ * Finds the approval request that holds a submitted order's text, or null for a draft. `isLegacy` is true if the
+ * request was made by a release in which the wording could not be edited.
+ */
 export async function findFrozenOrderRequest(db: Reader, {id, folderId, state}: OrderTable) {
   const [request] =
     state === 'draft' || state === 'discarded' ? [] : await listRecordDecisions(db, 'Order', folderId ?? id)
@@ -127,7 +130,10 @@ export async function isOrderChangedBySigner(db: Reader, id: string): Promise<bo
   return false
 }
 
-/** A sheet with the warnings that have arisen since the memorandum was frozen, if there are any. */
+/**
+ * Builds an extra printed page with the warnings that have arisen since the order was submitted for approval, if there
+ * are any.
+ */
 async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Promise<DocumentSheet[]> {
   if (order.terms) return []
   const printed = (await findFrozenOrderRequest(db, order))?.warnings.split('\n') ?? []
@@ -163,7 +169,8 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
   for (const order of await listFolderOrders(db, first)) {
     const drawn = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
     const {model} = await applyWording(db, orderDocumentTemplate.name, order.id, drawn)
-    // those who pass this copy on, sign it or read its scan may not see national ids
+    // Omit national IDs from the copy for signature, because the people who forward it, sign it or read its scan may
+    // lack permission to see them.
     const toSign = {...model, hasNationalIds: false}
     sheets.push({
       view: orderDocumentTemplate.view,

@@ -112,8 +112,8 @@ type FreezeText = ReturnType<typeof createNameFreezer>['say']
 const isEditable = (frozen: FrozenNames): boolean => frozen === undefined || 'orderText' in frozen
 
 /**
- * Builds the text of the orders for an approver who signs on screen. It contains names, so it is frozen with the
- * request's names.
+ * Builds the text of the orders for an approver who signs on screen. The text contains people's names, which can
+ * change, so it is saved in the approval request's snapshot (`names`).
  */
 async function attachedText(
   db: Reader,
@@ -148,13 +148,15 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
-  // Warnings are frozen with the names, because they depend on other personnel files. Requests from releases without
-  // warnings and previous salaries are rendered without them, and can still be signed unless a warning now applies.
+  // Save the warnings in the approval request's snapshot, because they depend on other personnel files that can change.
+  // Requests from earlier releases have no warnings or previous salaries. They are rendered without them, and can still
+  // be signed unless a warning now applies.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
-  // Reinstatements are frozen too, so that a request submitted as a first appointment can still be signed.
+  // Save in the snapshot which lines are reinstatements. A request that was submitted as a first appointment then keeps
+  // that wording and can still be signed.
   const reinstatements = frozen
     ? (frozen.reinstatements ?? '')
     : [...(await findReinstatementIds(db, [order]))].join(' ')
@@ -197,7 +199,8 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warned = warnings.length === 0 ? [] : [headingBlock(t('order.warningsHeading')), ...warnings]
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
   const head = {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, names: usedNames}
-  // A request in an earlier form is drawn as it was then, so that it can still be signed.
+  // Render a request from an earlier release in its original format, because it can be signed only while its text is
+  // unchanged.
   if (frozen && !('undone' in frozen)) return {...head, document: buildPlainOrderRequest(order, [...warned, table])}
   const facts = {kind, table, count: lines.length, warned, undone: say('undone', await citeOriginalOrder(db, order))}
   if (!isEditable(frozen)) return {...head, document: buildLegacyOrderMemo(order, facts)}
@@ -235,7 +238,7 @@ const placeText = (old: Partial<PostingColumns>, unit: string): string =>
 const oldPayText = (salary: unknown): string =>
   typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
 
-/** What a line changes, as the text of one cell. */
+/** Describes what a line of a personnel order changes for the official, as the text of one table cell. */
 function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
   const {toPositionNumber, toSalary, untilOn} = line
   const specialPay = parseIncreaseFigures(line)?.specialPay

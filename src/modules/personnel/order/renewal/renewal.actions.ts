@@ -33,8 +33,8 @@ export async function validateRenewalLines(
 }
 
 /**
- * Writes the contracts of an order. Each has the id of its line, and keeps the pay group and insurance of the one
- * before.
+ * Creates the employment contracts that a renewal order grants. Each new contract uses the ID of its order line, and
+ * copies the pay group and insurance from the employee's previous contract.
  */
 export async function renewContracts(
   tx: Tx,

@@ -1,5 +1,5 @@
-// The facts that rules of law read from a line of an order: from the line itself, its order, and what was true
-// before.
+// Builds the inputs for compliance rules from a line of a personnel order, the order itself and the official's previous
+// position.
 import type {Facts} from '#core/rules'
 import {levelRank, type PositionLevel, type PositionType} from '../../position/position-level.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'

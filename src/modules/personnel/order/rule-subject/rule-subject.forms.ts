@@ -6,7 +6,7 @@ import {orderLinePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {findOrderByLineId} from './rule-subject.store.ts'
 
-/** The field for each fact that can be stated on the form for a line's facts. */
+/** Maps the inputs of compliance rules to the fields in which HR can enter them on an order line's compliance form. */
 const factFields: Readonly<Record<string, string>> = {
   orderedBy: 'orderedBy',
   delegationCited: 'delegationCited',
@@ -20,8 +20,9 @@ const factFields: Readonly<Record<string, string>> = {
 }
 
 /**
- * Finds the form on which a fact about an entry can be changed. Facts outside `factFields` are part of the order
- * itself, so they need a draft, a recalled request or an order recorded from paper.
+ * Finds the form that changes a value which compliance rules read from a line of a personnel order. Values not in
+ * `factFields` are part of the order's text. They can be changed only in a draft, after recalling the approval request,
+ * or in an order entered from paper.
  */
 async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
   if (fact in factFields) return `${orderLinePath(lineId)}/facts#f-${factFields[fact]}`

@@ -159,7 +159,7 @@ async function postStates(db: Reader, lines: readonly OrderLineTable[], postings
   return Map.groupBy(found, ({positionId}) => positionId)
 }
 
-/** The lines that rules judge, for these orders or these officials. */
+/** Finds the personnel order lines that compliance rules check, for the given orders or officials. */
 async function ruleSubjectLinesOf(
   db: Reader,
   by: 'orderId' | 'officialId',
@@ -195,8 +195,8 @@ export const orderLinesToRecheck =
   }
 
 /**
- * The ids of the lines whose results a reader may see, by their orders. Lines that only change pay are left out
- * early.
+ * Builds the query for the IDs of the order lines whose compliance results the user may see. Access depends on the
+ * line's personnel order. Orders that only change pay are excluded.
  */
 export const readableOrderLineIds = (db: Reader, ability: Ability) =>
   db
@@ -231,7 +231,10 @@ async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<
   return new Map(rows.map(({correctsOrderId, effectiveOn}) => [correctsOrderId ?? '', effectiveOn]))
 }
 
-/** The lines of orders that were undone after a day, with the day from which they are no longer judged. */
+/**
+ * Lists the lines of personnel orders that were corrected or cancelled with effect after the given date. `day` is the
+ * date from which compliance rules no longer check each line.
+ */
 export const listUndoneOrderLines = (db: Reader, actions: readonly OrderAction[], after: Day) =>
   db
     .selectFrom('personnelOrder as undoing')

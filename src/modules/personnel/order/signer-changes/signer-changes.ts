@@ -37,7 +37,7 @@ export async function findRequestBeforeSignerChanges(db: Reader, {id, decisionId
   return null
 }
 
-/** The notice on the numbering form that leads to the correction. */
+/** Builds the notice on an order's numbering form that offers to record the signer's handwritten changes first. */
 export async function signerChangesOffer(db: Reader, order: OrderTable, t: Translate) {
   const offer = {tone: 'info' as const, title: t('order.signerChanges.question')}
   if (order.salaryRoundId !== null) return {...offer, text: t('order.signerChanges.roundInstructions'), items: []}

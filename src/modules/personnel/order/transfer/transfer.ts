@@ -27,7 +27,10 @@ export type DepartmentTransfer = {
 
 export type TransferContext = {
   was: DepartmentAffiliation
-  /** The post that the line names, or else all posts of the office it leads to. */
+  /**
+   * The affiliation of the position that the order line names or, if it names none, of every position in the
+   * destination office.
+   */
   posts: readonly DepartmentAffiliation[]
   /** The ministries of the official's old and new units. */
   ministries: {from: string | null; to: string | null}
@@ -47,7 +50,7 @@ export function resolveDepartmentTransfer(line: OrderLineTable, move: TransferCo
       ? {to: within, leavesPost: false, open: []}
       : null
   }
-  // a numbered post stays with its department
+  // A position belongs to its department, so an official who transfers to another department must vacate it.
   const isOther = was.department !== null || move.ministries.from !== move.ministries.to
   const leavesPost = line.action === 'transfer' && line.toPositionNumber === null && isOther
   if (!leavesPost && was.ministry === null && transferFields.every((name) => was[name] === null && to[name] === null))

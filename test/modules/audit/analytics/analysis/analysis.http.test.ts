@@ -89,7 +89,7 @@ test('a ledger test run stores its parameters, and invalid parameters are all re
   t.is(again.form.fields.limit.value, '100,000')
 })
 
-test('flagged items are listed largest first with their rows, and their text is inert in both HTML and Excel', async (t) => {
+test('items flagged in a ledger are listed largest first with their rows, and markup or formulas in their text are escaped in HTML and Excel', async (t) => {
   const {auditor, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const result = await run('doubles')
   const {hits} = await read(auditor, result)

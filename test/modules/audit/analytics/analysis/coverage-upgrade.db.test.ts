@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {describeResultCoverage} from '#modules/audit/analytics/analysis/result.ts'
 import {releasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
 
-test('the upgrade calculates the row coverage of earlier ledger tests without changing their results', async (t) => {
+test('upgrading the database calculates how many rows each existing ledger test examined, without changing the test’s results', async (t) => {
   const db = await releasedDatabase(t, 2)
   await db.updateTable('ledgerRow').set({day: null}).where('line', '>', 3).execute()
   const before = await db.selectFrom('ledgerResult').select(['hitCount', 'summary', 'hits']).orderBy('id').execute()

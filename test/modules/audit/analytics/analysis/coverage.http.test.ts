@@ -44,7 +44,7 @@ test('a ledger test reports how many rows it tested and why it skipped the other
   t.regex(history, /จำนวนเงินสูงผิดปกติ ไม่มีแถวที่ทดสอบได้/)
 })
 
-test('rows that a ledger test excludes by definition are not counted as tested', async (t) => {
+test('ledger rows to which a test does not apply, such as negative amounts, are left out of its number of tested rows', async (t) => {
   const row = {number: 'PV-1', day: '2026-03-02', party: 'ก', amount: 100_00}
   const rows = [row, {...row, number: 'PV-2', amount: -5_00}, {...row, number: 'X9', day: '1999-03-02', party: null}]
   const lines = await allTests(await ledgerInFieldwork(t, 'payments', rows))
@@ -107,7 +107,7 @@ test('a monetary unit sample reports the rows that could not be selected', async
   t.regex(await fetchPageText(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
 })
 
-test('a result with unknown row coverage is not shown as green', async (t) => {
+test('a ledger test’s result gets no green badge if the number of rows that it examined is unknown', async (t) => {
   const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'contracts', contracts)
   const result = await run('unreadCells')
   await deps.db.updateTable('ledgerResult').set({coverage: null}).execute()

@@ -52,7 +52,7 @@ async function officeWith(t: ExecutionContext, rows: TestLedgerRow[] = payments,
   return {...office, offered, explain, ranked, sheetOf, page: (path: string) => read(auditor, path)}
 }
 
-test('rows are ranked by the number of unexplained flags and then by amount, and a row’s finding includes all of its flags', async (t) => {
+test('the priority list sorts ledger rows by their number of unexplained flags and then by amount, and a finding drafted from a row cites all its flags', async (t) => {
   const {deps, auditor, address, page, run, explain, ranked, sheetOf} = await officeWith(t)
   const ranking = `${address}/ranking`
   t.regex(await fetchPageText(auditor, ranking), /ยังไม่มีผลการทดสอบ/)
@@ -84,7 +84,7 @@ test('rows are ranked by the number of unexplained flags and then by amount, and
   t.like(await page(near), {badge: {label: 'อธิบายครบแล้ว'}, papers: {length: 0}})
 })
 
-test('an explanation still applies after a rerun with other parameters, unless its flagged group gains a row', async (t) => {
+test('an auditor’s explanation of a group of flagged payments carries over when the test is rerun with other parameters, unless the group gains a payment', async (t) => {
   const {page, run, explain} = await officeWith(t)
   const within = async (days: string) => page(await run('nearDoubles', {days}))
   await explain((await within('7')).hits[0].explain.href)
@@ -96,7 +96,7 @@ test('an explanation still applies after a rerun with other parameters, unless i
   t.is((await within('31')).explained, 1)
 })
 
-test('counts, the Excel export and findings treat a flagged item as explained until the explanation is revoked', async (t) => {
+test('once an auditor explains a flagged item, totals, the Excel export and new findings treat it as resolved until the explanation is revoked', async (t) => {
   const {deps, auditor, address, page, run, explain, sheetOf} = await officeWith(t)
   const result = await run('weekends')
   await explain(`${(await page(result)).hits[0].explain.href}&tick=2`)
@@ -149,7 +149,7 @@ test('a signed working paper keeps its snapshot of the explanations until the pa
   t.is((await review(chief, paper)).status, 303)
 })
 
-test('only the team can explain flagged items, only unexplained ones of this ledger, and only while working papers are editable', async (t) => {
+test('explaining a flagged item is rejected if the user is not on the audit team, the item is already explained or from another ledger, or the working papers are locked', async (t) => {
   const {deps, auditor, governor, address, engagementId, unit, page, read, run, offered} = await officeWith(t)
   const result = await run('weekends')
   const {all, action} = (await page(result)).ticks
@@ -175,7 +175,7 @@ const many = Array.from({length: 5100}, (_, at) => ({
   amount: 700_00 + at,
 }))
 
-test('a flagged item beyond the result page’s limit can still be ranked, explained and exported', async (t) => {
+test('a flagged item that does not fit on the result page appears in the priority list and the export, and can be explained', async (t) => {
   const {address, page, run, explain, ranked, sheetOf} = await officeWith(t, many)
   const result = await run('weekends')
   await run('roundSums', {unit: '100'})
@@ -190,7 +190,7 @@ test('a flagged item beyond the result page’s limit can still be ranked, expla
   t.like(await page(result), {explained: 501, hits: [{place: 501}], toExplained: `${result}?after=4500#hits`})
 })
 
-test('a long result from an earlier release is exported with its original items, or with a note that the export is incomplete', async (t) => {
+test('exporting a truncated ledger test result from an older release either reproduces all its flagged items or states that the export is incomplete', async (t) => {
   const {deps, auditor, ledger, address, page, sheetOf} = await officeWith(t, many.slice(0, 2600))
   async function earlier(query: AnalysisQuery, changes = {}) {
     const [outcome] = await runLedgerAnalyses(deps.db, ledger, [{...query, isEarlier: true}])
@@ -222,7 +222,7 @@ quick(test)('the row numbers of flagged items are unchanged after packing and un
   await fc.assert(holds, {numRuns: 30, seed: 46})
 })
 
-test('a price above its reference price is ranked until it is explained, also after a new run', async (t) => {
+test('a contract above its reference price stays on the priority list until an auditor explains it, and does not return when the test is rerun', async (t) => {
   const rows = [90_00, 110_00, 120_00].map((amount) => ({party: 'ร้าน', amount, referencePrice: 100_00}))
   const {address, page, run, explain, ranked} = await officeWith(t, rows, 'contracts')
   await run('aboveReference')

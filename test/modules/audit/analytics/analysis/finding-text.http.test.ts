@@ -42,7 +42,7 @@ onceOf(test)(
 )
 
 onceOf(test)(
-  'a finding’s total includes flagged items that are not listed or stored, and excludes explained items',
+  'a finding’s total amount covers all unexplained flagged items, including those beyond the display and storage limits',
   async (t) => {
     const rows = Array.from({length: 5101}, (_, at) => contract(at, 110_00, 100_00))
     const {auditor, read, result, drafted} = await tested(t, rows)

@@ -25,7 +25,7 @@ test('random amounts that follow Benford’s law rarely get a digit pair flagged
   t.true(alarms <= 3, String(alarms))
 })
 
-test('the rows shown for a flagged digit pair come from its densest cluster, not from its largest amounts', async (t) => {
+test('when the Benford test flags a pair of leading digits, it shows the rows whose amounts cluster most closely, not the largest amounts', async (t) => {
   const amounts = [
     ...lawful(3000),
     ...Array.from({length: 60}, (_, at) => 4_930_00 + at * 100),
@@ -43,7 +43,7 @@ test('the rows shown for a flagged digit pair come from its densest cluster, not
   t.true([...hits[1]!.lines].every((line) => Math.floor(amounts[line - 1] / 100_00) === 49))
 })
 
-test('a ledger whose amounts start at 500 baht has its frequent digits reported, with only 100 rows flagged', async (t) => {
+test('when a ledger deviates broadly from Benford’s law, the over-represented digits are reported and at most 100 rows are flagged', async (t) => {
   const {hits, remarks} = await foundIn(Array.from({length: 6000}, (_, at) => 500_00 + at * 8))
   t.is(hits.flatMap(({lines}) => [...lines]).length, 100)
   t.deepEqual(remarks, ['deviation', 'often', 'deviation', 'oftenPairs', 'mostPairs'])

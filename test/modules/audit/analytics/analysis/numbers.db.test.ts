@@ -22,7 +22,7 @@ async function missingIn(numbers: string[]) {
 }
 const upTo = (last: number) => Array.from({length: last}, (_, at) => at + 1)
 
-test('only a missing document number is a gap, whatever line suffixes the documents have', async (t) => {
+test('gap detection reports missing document numbers, and ignores line-item suffixes such as -1 or /002', async (t) => {
   const writing = fc.constantFrom<(document: number, line: number) => string>(
     (document, line) => `${70011200 + document} - ${line}`,
     (document, line) => `${3600012000 + document}/00${line}`,
@@ -39,14 +39,14 @@ test('only a missing document number is a gap, whatever line suffixes the docume
 })
 
 quick(test)(
-  'line suffixes cause no gap in a document with many lines, or when only one document has lines',
+  'gap detection reports no false gap when a document has many line-item suffixes, or when only one document has any',
   async (t) => {
     t.deepEqual(await missingIn(['70011201-0', ...upTo(30).map((n) => `70011202-${n * 2}`), '70011203-1']), [])
     t.deepEqual(await missingIn(['PV-10', 'PV-11', 'PV-12-1', 'PV-12-3', 'PV-13']), [])
   },
 )
 
-quick(test)('document numbers of different years, months and books are separate series', async (t) => {
+quick(test)('gap detection checks the document numbers of each year, month and receipt book as an independent sequence', async (t) => {
   const writings: ((series: number, n: number) => string)[] = [
     (series, n) => `${2568 + series}-000${n}`,
     (series, n) => `${n}/${2568 + series}`,
@@ -86,7 +86,7 @@ test('several lines of one document are not flagged as a repeated number or invo
   t.deepEqual(await hitsIn(t, rows, 'repeatedNumbers', 'sameReference', 'nearAmounts'), [['5,6'], [], []])
 })
 
-test('exact duplicates are listed before larger duplicates with different invoices', async (t) => {
+test('duplicate payments that match exactly are listed before those with different invoice numbers, even if the latter are larger', async (t) => {
   const texts = ['1-1', '1-2', '2-1 A1', '3-1 A2', '4-1', '5-1 A3', '6-1 A4', '7-1 A4', '8-1 A5', '8-1 a-05']
   const rows = texts.map((text, at) => ({
     number: `7001120${text.slice(0, 3)}`,

@@ -146,7 +146,7 @@ test('rerunning a result from an earlier release flags the rows that the earlier
   t.is((await (await tester(t))('splitting', rows, true)).lines, '1+2')
 })
 
-test('gap detection treats offices with overlapping numbers as separate series, and offices with interleaved numbers as one', async (t) => {
+test('gap detection checks each office’s document numbers on their own if the offices reuse the same numbers, and together if they share one sequence', async (t) => {
   const run = await tester(t)
   const rows = (text: string) => text.split(' ').map((each) => ({office: each[0]!, number: `${each[1]}/2569`}))
   t.is((await run('gaps', rows('ก1 ก2 ก4 ข1 ข2 ข3 ข4'))).lines, '2+3')

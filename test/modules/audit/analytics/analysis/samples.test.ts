@@ -66,7 +66,7 @@ test('a stratified sample is allocated in proportion to each stratum’s total a
   )
 })
 
-test('without the `side` option, a seed selects the same rows as in earlier releases', (t) => {
+test('a sample that is not restricted to positive or negative amounts selects the same rows for a given seed as earlier releases did', (t) => {
   const all = Array.from({length: 40}, (_, at) => (at % 7 === 3 ? -1 : 1) * at ** 3 * 100).with(20, 500_000_00)
   const lines = (kind: SampleKind) =>
     drawn(all, kind, {size: 8, seed: '2569', bounds: [100_00, 5000_00]}).hits.map(({line}) => line)
@@ -86,7 +86,7 @@ test('a stratified sample of positive amounts has at least two rows per stratum 
   t.true(hits.every(({line}) => line > 100))
 })
 
-test('a one-sided monetary unit sample has the requested number of rows, including every row at or above the sampling interval', (t) => {
+test('a monetary unit sample of only positive or only negative amounts has the requested size, and includes every row at or above the sampling interval', (t) => {
   const sides = fc.constantFrom('positive' as const, 'negative' as const)
   const holds = fc.property(amounts, fc.record(drawing), sides, (all, {size, seed}, side) => {
     const own = all.map((amount) => Math.max(side === 'positive' ? amount : -amount, 0))

@@ -31,7 +31,7 @@ function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, mor
 
 const contract = egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300, project: 700, ceiling: 800}, 0)
 
-test('the e-GP layouts of 2568 and 2569 are imported without questions, even when cells are shifted from their headings', (t) => {
+test('exports of the government procurement system in the 2568 and 2569 layouts are imported without manual column mapping, even when cells are misaligned with their headings', (t) => {
   const files = [
     [egpHeadings2569, contract],
     [egpHeadings2568, contract],
@@ -78,14 +78,14 @@ test('the ITA procurement list is read as a ledger without dates, skipping its t
   t.regex(remarks, /layout\.ita.*noDays/)
 })
 
-test('a date column with an unknown heading causes a question, and can be mapped or ignored', (t) => {
+test('when a date column has an unknown heading, the import asks the user whether to map or ignore the column', (t) => {
   const lines = ['เมื่อ|ผู้ขาย|จำนวนเงิน', '5/10/2569|ก|7']
   const [{id = ''} = {}] = read(lines).open
   t.deepEqual(read(lines, {answers: {[id]: 'day'}}).brief, ['|2026-10-05|ก|700'])
   t.deepEqual(read(lines, {answers: {[id]: 'unread'}}).brief, ['||ก|700'])
 })
 
-test('a heading in two rows that are not merged is read', (t) => {
+test('column headings that are split over two unmerged rows are combined and recognised', (t) => {
   for (const head of [
     ['เลขที่|วันที่|ชื่อ|จำนวนเงิน', 'เอกสาร|จ่าย|ผู้ขาย|(บาท)'],
     ['เลขที่|วันที่|ผู้ขาย|จำนวนเงิน', 'เอกสาร|||(บาท)'],

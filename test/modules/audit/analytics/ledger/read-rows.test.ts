@@ -143,7 +143,7 @@ test('all spellings of a payee’s name get the same party number', (t) => {
   )
 })
 
-test('the signs of payments are reversed only if no payment is positive', (t) => {
+test('if a ledger has no positive payment, its negative amounts are converted to positive; otherwise all signs are preserved', (t) => {
   const amounts = (...all: number[]) =>
     read('payments', head, ...all.map((amount, at) => [at, '5/10/2569', 'ก', amount])).rows.map(({amount}) => amount)
   t.deepEqual(amounts(-5, 0, -7), [500, 0, 700])

@@ -42,7 +42,7 @@ test('a withdrawn ledger’s results and samples stay readable and are marked as
   await t.throwsAsync(transact(deps, auditor.caller, (tx) => queueAllLedgerTests(tx, ledger)))
 })
 
-test('only the team can withdraw a ledger, only a confirmed one, and only while working papers are editable', async (t) => {
+test('withdrawing a ledger is rejected if the user is not on the audit team, the ledger is unconfirmed, or the working papers are locked', async (t) => {
   const {deps, auditor, staff, address: path, engagementId} = await ledgerInFieldwork(t, 'payments', rows)
   const withdraw = async ({client} = auditor) => (await client.post(`${path}/withdrawal`, {reason})).status
   t.is(await withdraw(await staff('auditor', 'นอกทีม')), 403)
@@ -53,7 +53,7 @@ test('only the team can withdraw a ledger, only a confirmed one, and only while 
   t.is(await withdraw(), 409)
 })
 
-test('an impaired auditor cannot withdraw a ledger, even as chief audit executive', async (t) => {
+test('an auditor with a conflict of interest cannot withdraw a ledger, even as chief audit executive', async (t) => {
   const {deps, auditor, chief, address: path} = await ledgerInFieldwork(t, 'payments', rows)
   const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
   const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId}

@@ -9,7 +9,7 @@ test('the sampling calculator reproduces published sample sizes and upper error 
   t.is((await ask('size?method=attribute&confidence=95&tolerable=5&expected=2')).n, 181)
   t.is((await ask('size?method=monetary&confidence=95&tolerable=10&expected=2')).n, 47)
   t.is(Math.ceil((await ask('bound?method=attribute&confidence=95&n=25&deviations=0')).upperPercent * 10), 113)
-  // DCAA, EZ-Quant
+  // The expected value comes from EZ-Quant, the sampling software of the US Defense Contract Audit Agency.
   t.is((await ask('size?method=attribute&confidence=90&tolerable=8&expected=0&population=500')).n, 27)
   // Touw and Hoogduin (2011), pages 125 and 144
   t.is((await ask('bound?method=attribute&confidence=90&n=102&deviations=0&population=1200')).upperItems, 25)

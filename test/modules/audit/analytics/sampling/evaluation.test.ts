@@ -61,7 +61,7 @@ test('a decimal number is parsed exactly, and any other text gives NaN', (t) => 
   for (const text of ['', '0x10', 'Infinity', '1,5', '1.2.3']) t.is(readDecimal(text), Number.NaN)
 })
 
-test('as deviations increase, the verdict goes from accepted to inconclusive to material, and only tested items count', (t) => {
+test('as more sampled items fail, the verdict goes from accepted to inconclusive to material, and untested items are ignored', (t) => {
   const among60 = (count: number, mark: TickMark | null) =>
     examined('random', million, [...times(count, {mark}), ...times(60 - count)], {measure: 'attribute'})
   t.deepEqual(
@@ -85,7 +85,7 @@ test('errors in items selected with certainty are not extrapolated, and understa
   t.is(evaluateSample(examined('monetary', million, times(100, {error: -100})))?.verdict, 'understated')
 })
 
-test('an item that was drawn three times counts three times', (t) => {
+test('in a monetary unit sample, the error of an item that was drawn three times has triple weight in the projected error', (t) => {
   t.is(
     evaluateSample(examined('monetary', million, [{book: 300_000, error: 150_000, draws: 3}, ...times(7)]))?.projected,
     150_000,

@@ -24,7 +24,7 @@ test('without a size, the sample size is calculated from the confidence level, t
   t.is((await read(auditor, `${path}/ticks/own/setup`)).form.fields.tolerable.value, '8')
 })
 
-test('negative amounts are sampled separately, but an earlier sample’s seed still selects the same rows', async (t) => {
+test('a new sample draws from either positive or negative amounts, and an older sample that mixed both can be reproduced from its seed', async (t) => {
   const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', samplePayments)
   const draw = async (fields: Record<string, string>) => {
     const sent = await auditor.client.post(`${address}/samples`, {
@@ -102,7 +102,7 @@ test('a sample of paper vouchers is evaluated in money from manually entered amo
   t.regex((await send(`${path}/setup`, {...tickSheetSetupInput, measure: 'monetary'})).text, /href="#f-bookValue"/)
 })
 
-test('recorded results stay with their attribute when attributes are reordered or reworded, and a new attribute starts empty', async (t) => {
+test('reordering or rewording a test sheet’s checks preserves each check’s recorded results, and a newly added check has no results', async (t) => {
   const {path, send, sheet, tick} = await paperWithTickSheet(t, 'paper', {checks: 'ก\nข'})
   await tick(failed)
   const marksAfter = async (checks: string, changedChecks = '') => {

@@ -47,7 +47,7 @@ quick(test)(
 )
 
 quick(test)(
-  'the audit period comes from the schedule, otherwise from the plan’s months, otherwise from the person-days',
+  'an audit’s remaining work period is taken from its scheduled dates, falling back to its months in the annual plan and then to its budgeted person-days',
   (t) => {
     const timing = {
       slots: [{fromDay: '2027-04-09', toDay: '2027-04-18'}],

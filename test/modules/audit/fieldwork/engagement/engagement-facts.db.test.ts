@@ -80,7 +80,7 @@ async function memberIn(deps: Deps, engagementId: string, officialId: string, to
     .execute()
 }
 
-test('an engagement’s rule facts are frozen when its report is submitted, and ignore later changes', async (t) => {
+test('once an audit’s report is submitted, the compliance rules check a snapshot of the audit and ignore later changes', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestEngagement(deps, place, reported)
   const posted = await insertTestOfficial(deps, place.agencyId)
@@ -91,7 +91,7 @@ test('an engagement’s rule facts are frozen when its report is submitted, and 
   t.like(await factsOf(deps, id, '2027-01-09'), {workingPapersUnreviewed: 1, hasObjectives: false})
 })
 
-test('before the report, the rule facts come from current records: working papers, objectives and the team’s former postings', async (t) => {
+test('until an audit’s report is submitted, the compliance rules check its current working papers, objectives and team members’ former postings', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestEngagement(deps, place, {conclusion: 'มีข้อบกพร่อง'})
   const preparer = newId()
@@ -132,7 +132,7 @@ test('before the report, the rule facts come from current records: working paper
   t.like(await factsOf(deps, id), {hasObjectives: true})
 })
 
-test('a self-check that the report discloses does not count as a self-review', async (t) => {
+test('an auditor’s review of their own working paper is not flagged as a prohibited self-review if the audit report discloses it', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestEngagement(deps, place)
   const preparer = newId()
@@ -147,7 +147,7 @@ test('a self-check that the report discloses does not count as a self-review', a
   t.like(await factsOf(deps, id), {workingPapersSelfReviewed: 0})
 })
 
-test('an engagement counts as planned if its item is in the plan version that was in force on its start date', async (t) => {
+test('the compliance rules treat an audit as planned if it is in the version of the annual plan that was in force when the audit started', async (t) => {
   const {deps, place} = await auditUnit(t)
   const planId = newId()
   const planItemId = newId()
@@ -214,7 +214,7 @@ const itemOf = (editionId: string, lineageId: string, {agencyId}: AuditUnitIds) 
   ...{orderedBy: null, orderLetter: null, orderedOn: null, version: 1},
 })
 
-test('the facts use the oldest unreported serious finding, or else the one that took the most working days to report', async (t) => {
+test('the rule on promptly reporting serious findings checks an audit’s oldest unreported one or, if all were reported, the one that was reported most slowly', async (t) => {
   const {deps, place} = await auditUnit(t)
   const engagementId = await insertTestEngagement(deps, place)
   const days = async () => {
@@ -242,7 +242,7 @@ test('the facts use the oldest unreported serious finding, or else the one that 
   t.deepEqual(await days(), ['2027-01-13', null])
 })
 
-test('an unstarted engagement is evaluated only for dates between its creation and its cancellation', async (t) => {
+test('the compliance rules check an audit that was cancelled before it started only for dates between its creation and its cancellation', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestEngagement(deps, place, {
     state: 'cancelled',
@@ -258,7 +258,7 @@ test('an unstarted engagement is evaluated only for dates between its creation a
   t.truthy(await factsOf(deps, later, '2026-12-10'))
 })
 
-test('the advice given counts as the conclusion of a consulting engagement', async (t) => {
+test('recorded advice satisfies the requirement that a consulting engagement has a conclusion', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestEngagement(deps, place, {kind: 'consulting', answer: 'ควรแยกผู้อนุมัติออก'})
   t.like(await factsOf(deps, id), {kind: 'consulting', hasConclusion: true})

@@ -36,7 +36,7 @@ quick(test)(
   },
 )
 
-test('in every status, each later step is rejected, with an explanation for users who could take that step later', async (t) => {
+test('attempting an audit workflow step too early is rejected in every status, and users who are allowed to take that step are told why', async (t) => {
   const office = await engagementOffice(t)
   const states = engagementWalkStages.map(({state}) => state)
   const before = (one: EngagementState, other: EngagementState) => states.indexOf(one) < states.indexOf(other)

@@ -114,7 +114,7 @@ test('the draft report form suggests a response due date from the rule, using th
   t.like(await proposed(), {value: '1/3/2570', help: 'ค่าเริ่มต้นคือ 45 วัน สำนักงานปรับได้ในการตั้งค่า'})
 })
 
-test('an objective is reworded and removed', async (t) => {
+test('an audit’s objective can be edited and deleted', async (t) => {
   const {chief, engagement} = await setUpOpenedEngagement(t)
   const objectives = async () => (await readPageJson(chief, engagement)).objectives
   const [{edit}] = await objectives()

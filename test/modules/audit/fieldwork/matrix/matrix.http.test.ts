@@ -74,7 +74,7 @@ test('matrix rows and procedures link to each other, and deleting one keeps the 
   t.is((await rows())[0]?.procedures.length, 0)
 })
 
-test('the signatures of the programme cover the matrix, but not its results and findings', async (t) => {
+test('editing the risk and control matrix invalidates the work programme’s sign-off, but recording test results or linking findings does not', async (t) => {
   const {head, aide, base, address: path, add, programme, approve, bring} = await engagementWithMatrix(t)
   const state = async () => (await readPageJson(head, base)).state.label
   const one = await add()
@@ -99,7 +99,7 @@ test('the signatures of the programme cover the matrix, but not its results and 
   t.false(await blocked(), 'who recorded a result has written no word of it')
 })
 
-test('emptying an approved matrix counts as a change that blocks the report', async (t) => {
+test('deleting all rows of an approved risk and control matrix is an unapproved change, which blocks submitting the audit report', async (t) => {
   const {head, aide, address, add, programme, approve, bring} = await engagementWithMatrix(t)
   const one = await add(noControlInput)
   await programme()
@@ -150,7 +150,7 @@ test('the author of a matrix row cannot approve the programme; a peer reviewer c
   t.is((await peer.client.get('/audit/matrix-library')).status, 404)
 })
 
-test('only an unimpaired team member can record a test result, during fieldwork, and it applies only to the control as tested', async (t) => {
+test('a control’s test result can be recorded only during fieldwork by a team member without a conflict of interest, and lapses if the control is changed', async (t) => {
   const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await engagementWithMatrix(t)
   const one = await add()
   const bare = await add({risk: 'ราคาสูง', ...noControlInput})
@@ -284,7 +284,7 @@ test('the risk and control library has starter entries by subject, which the aud
   t.is((await governor.client.post(`${own}/withdrawal`)).status, 403)
 })
 
-test('either a matrix or the free-text risks count as an engagement’s risk assessment; a consulting engagement has no matrix', async (t) => {
+test('an audit’s risk assessment is complete with either a risk and control matrix or a text description, and a consulting engagement offers no matrix', async (t) => {
   const {deps, head, unit, matrix, add, bring} = await engagementWithMatrix(t)
   const assessed = async () =>
     Number((await loadConductRows(deps.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)

@@ -72,7 +72,7 @@ test('a peer reviewer sees the assigned engagement and no other', async (t) => {
   for (const path of [other, `${other}/team`, `${other}/plan`]) t.is((await peer.client.get(path)).status, 404, path)
 })
 
-onceOf(test)('a peer reviewer is denied every other route, and can change only what they review', async (t) => {
+onceOf(test)('an external peer reviewer can open only the pages needed for the assigned audit, and can make no change except reviewing', async (t) => {
   const {chief, peer, name, engagement, other} = await office(t)
   await name(peer)
   const mine = [

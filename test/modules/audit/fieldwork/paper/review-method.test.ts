@@ -29,7 +29,7 @@ test('when another auditor of the unit can review, a self-check is not allowed',
   t.is(findAvailableReviewMethod(asked(), 'somchai'), null)
 })
 
-test('an auditor who is listed as a preparer by official ID instead of account ID cannot review', (t) => {
+test('a working paper’s preparer cannot review it, even when recorded by personnel ID instead of account ID', (t) => {
   const anan = {accountId: 'anan', officialId: 'o-anan'}
   const three = asked({auditors: [somchai, malee, anan], preparerIds: ['somchai', 'o-malee']})
   t.is(findAvailableReviewMethod(three, 'malee'), null)
@@ -50,7 +50,7 @@ test('when a peer reviewer is appointed, the peer reviews and a sole auditor may
   t.is(findAvailableReviewMethod(peered, 'somchai'), null)
 })
 
-test('a preparer who is also appointed as peer reviewer does not count as a peer', (t) => {
+test('appointing a working paper’s own preparer as peer reviewer does not turn their self-check into a peer review', (t) => {
   t.is(
     findAvailableReviewMethod(asked({auditors: [somchai], peers: [{accountId: 'somchai'}]}), 'somchai'),
     'second-look',
@@ -62,7 +62,7 @@ test('no review method is available before the preparer has signed, and each giv
   t.true(ways.every(({open, reason}) => !open && reason.key === 'reviewWay.closed.notPrepared'))
 })
 
-test('for any auditors and peers, someone can review after the waiting period, and a preparer only by a self-check', (t) => {
+test('with any mix of auditors and peers, a working paper has an eligible reviewer after the waiting period, and a review by its preparer is always labelled a self-check', (t) => {
   const ids = ['a', 'b', 'c', 'd']
   const some = fc.subarray(ids)
   fc.assert(

@@ -41,7 +41,7 @@ const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
     .lines
 
 once(
-  'a workbook in any layout gives the same sample as its pasted items, once any skipped rows are confirmed',
+  'an uploaded workbook in any layout gives the same audit sample as pasting its items as text, after the user confirms which rows are skipped',
   async (t) => {
     const {client, address, send, sample} = await desk(t)
     await send(register, [], {population: 'list', lines: items.join('\n')})
@@ -102,7 +102,7 @@ quick(test)(
   },
 )
 
-test('an unknown column name causes a question, whose answer is saved and applies only to that name', async (t) => {
+test('if the workbook has no column with the requested name, the user is asked to choose one, and the choice is remembered for that name only', async (t) => {
   const {client, address, send, sample} = await desk(t)
   const {location} = await send(register, [], {column: 'เรื่อง'})
   t.is((await answerImportQuestions(client, location, {รายการ: 'item'})).location, address)

@@ -111,7 +111,7 @@ test('a programme’s sign-off stays valid when assignees or due dates change, b
   )
 })
 
-test('a returned programme counts as submitted again only after its text is changed and signed', (t) => {
+test('a work programme that the reviewer sent back regains the submitted status only after it is edited and signed again', (t) => {
   fc.assert(
     fc.property(procedures, account, account, (rows, who, other) => {
       const content = programmeContent(rows)

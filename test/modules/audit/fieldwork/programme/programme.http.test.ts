@@ -26,7 +26,7 @@ type Item = {
 const items = async (who: Parameters<typeof readPageJson>[0], base: string): Promise<Item[]> =>
   (await readPageJson(who, base)).items
 
-/** Signs the version that the reviewer's form shows. */
+/** Submits a review of the work programme, for the version that the review form currently displays. */
 async function review(
   t: Parameters<typeof postAccepted>[0],
   who: Parameters<typeof postAccepted>[1],
@@ -384,7 +384,7 @@ test('library procedures can be searched by subject and added to a programme, an
   t.is((await readPageJson(head, base)).copy, null, 'nothing came before')
 })
 
-test('a procedure copied to the library or to a later engagement has its population cleared', async (t) => {
+test('copying an audit procedure to the library or to a later audit clears its description of the population to be tested', async (t) => {
   const {deps, head, unit, agency, base} = await engagementWithTeam(t)
   await postAccepted(t, head, `${base}/procedures`, procedureInput())
   const [own] = await items(head, base)
@@ -427,7 +427,7 @@ test('a programme with a hundred more procedures takes no more queries', async (
   t.true(few <= 17, String(few))
 })
 
-test('a procedure of the library is changed, withdrawn and restored', async (t) => {
+test('an audit procedure in the library can be edited, withdrawn and restored', async (t) => {
   const {head} = await engagementWithTeam(t)
   const library = '/audit/procedures'
   await postAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))

@@ -11,7 +11,7 @@ const sending = (more: Record<string, string | string[]> = {}) => ({
   ...more,
 })
 
-test('a document’s distribution is recorded for all default recipients in one step, and for other recipients separately', async (t) => {
+test('one form records that an audit report was sent to all its default recipients, and further recipients can be recorded individually', async (t) => {
   const {auditor, address: path, bring} = await engagementReadyForReport(t)
   await bring({state: 'follow-up', reportDecidedOn: '2027-01-12'})
   const place = `${path}/distribution`

@@ -2,7 +2,7 @@ import test from 'ava'
 import {setUpFindingResponses} from '../../../../support/answers.ts'
 import {readPageJson} from '../../../../support/audit/audit-plans.ts'
 
-test('a report can propose an order on the finding of an agency that was merged since', async (t) => {
+test('an audit report can propose a corrective order for a finding even if the audited agency has since been merged into another', async (t) => {
   const {auditor, agency, id, report, several, merge} = await setUpFindingResponses(t)
   const findings = await several('เบิกเกินสิทธิ')
   const unaudited = 'สำนักงานพลังงานจังหวัดมุกดาหาร'

@@ -125,12 +125,12 @@ test('the covering letter is emailed with the report only once the letter has a 
   t.is(await enclosed(), 2)
 })
 
-test('the covering letter omits the proposed orders if the governor only took note', async (t) => {
+test('an audit report’s covering letter omits the proposed corrective orders if the governor acknowledged the report without issuing them', async (t) => {
   const {auditor, letter} = await decided(t, takeNoteInput)
   t.notRegex(await fetchPageText(auditor, letter), /สั่งการ|ให้เรียกเงินคืน|ที่ดิน/)
 })
 
-test('the follow-up report mentions a withdrawn finding with its reason, and does not count it', async (t) => {
+test('the follow-up report lists a withdrawn finding with the reason, but excludes it from the totals', async (t) => {
   const office = await setUpFindingResponses(t)
   const [first = ''] = await office.several('ค่าเช่าบ้าน', 'เงินยืม')
   const own = `${office.address}/follow-up/print`

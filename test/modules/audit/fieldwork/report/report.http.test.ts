@@ -117,7 +117,7 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
     t.regex((await who.client.get(page)).text, /เร่งภายในเดือนนี้/)
 })
 
-test('a governor who only takes note gives none of the proposed orders, and the follow-up begins', async (t) => {
+test('when the governor only acknowledges an audit report, none of its proposed orders is issued, and the audit moves to follow-up', async (t) => {
   const office = await engagementReadyForReport(t)
   const {auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
@@ -158,7 +158,7 @@ test('a report cannot be submitted before the end of fieldwork, or while a prere
   t.is((await office.engagement()).state, 'response', 'nothing of it stands')
 })
 
-test('a self-checked working paper is disclosed in the report, and then does not count as a self-review', async (t) => {
+test('the audit report discloses a working paper that its own preparer checked, so the paper is not flagged as a prohibited self-review', async (t) => {
   const office = await engagementReadyForReport(t)
   const {deps, auditor, governor, report, engagement} = office
   const row = await engagement()
@@ -239,7 +239,7 @@ test('the draft report’s letter lists the issued findings and the response due
   t.is((await office.governor.client.get(`${report}/edit`)).status, 403)
 })
 
-test('an order is removed from a draft report', async (t) => {
+test('a proposed corrective order can be deleted from a draft audit report', async (t) => {
   const {auditor, agency, report} = await engagementReadyForReport(t)
   await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
   await postAccepted(t, auditor, `${report}/orders`, order(agency))

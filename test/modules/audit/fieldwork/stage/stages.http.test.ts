@@ -96,7 +96,7 @@ test('scheduling warnings must be accepted for each auditor, and stay on the for
   t.deepEqual(await deps.db.selectFrom('engagementSlot').select(['personDays', 'reason']).execute(), [slot, slot])
 })
 
-test('a preparation can be saved without sending the notice, which is sent later with the same dates and a different lead', async (t) => {
+test('an audit’s preparation form can be saved without notifying the agency, and submitted later with the saved dates and a different team lead', async (t) => {
   const office = await officeAt(t, 'planned')
   const {chief, auditor, engagement, deps} = office
   const first = await open(chief, `${engagement}/preparation`)
@@ -134,7 +134,7 @@ test('a team member can affirm independence only once, and not after declaring a
   t.like((await readPageJson(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
 })
 
-test('the sign-off checkbox is refused for an API token and for incomplete work, and the signer cannot then review the work', async (t) => {
+test('signing off while saving is rejected for API tokens and for incomplete work, and an auditor who signs off cannot review the same work', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const program = await createApiClient(auditor.client)
   const paper = {...workingPaperInput, reference: 'A-1', sign: 'yes'}
@@ -155,7 +155,7 @@ test('the sign-off checkbox is refused for an API token and for incomplete work,
   )
 })
 
-test('a field that a later step needs is not called optional', async (t) => {
+test('a form field is not labelled as optional if a later stage of the audit requires its value', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const needed = {
     plan: ['scope'],
@@ -194,7 +194,7 @@ test('the wrap-up form ends fieldwork and issues the draft report only if the pr
   t.is((await loadEngagementState(office)).state, 'draft-report')
 })
 
-test('only the unit head confirms the combined response, a stale confirmation is rejected, and the author’s name is kept', async (t) => {
+test('only the agency’s head can confirm its responses to all findings; confirming an outdated version is rejected, and the drafter remains the recorded author', async (t) => {
   const {contact, head, auditor, staff, id, responses, ofFinding, deps} = await officeAt(t, 'response')
   const stranger = await staff('unit-head', 'หน่วยอื่น', {unitId: id('สำนักงานจังหวัดมุกดาหาร')})
   for (const who of [auditor, stranger]) t.is((await who.client.get(responses)).status, 404)
@@ -217,7 +217,7 @@ test('only the unit head confirms the combined response, a stale confirmation is
   t.is((await head.client.get(responses)).status, 409)
 })
 
-test('a signed letter replaces an unconfirmed response and its files, but not a confirmed response', async (t) => {
+test('recording the agency’s signed reply letter replaces its unconfirmed online response and attachments, but not a response that its head has confirmed', async (t) => {
   const {contact, head, auditor, engagement, responses, ofFinding, deps, made} = await officeAt(t, 'response')
   await (await open(contact, responses)).upload(ofFinding({stance: 'agree', action: 'เรียกคืน'}), `files-${made.finding}`)
   const draftFiles = () => deps.db.selectFrom('file').select('id').where('subject', '=', 'AgencyAnswer').execute()
@@ -278,7 +278,7 @@ test('only the chief auditor submits the report, after the auditee has responded
   t.deepEqual(await orders(), [])
 })
 
-test('the closing form requires evidence to close a finding, and closes the engagement only for the chief auditor', async (t) => {
+test('the closing form requires evidence to close a finding, and also closes the audit only when the chief auditor submits it', async (t) => {
   const office = await officeAt(t, 'follow-up')
   const {chief, auditor, engagement, ofFinding, made} = office
   const path = `${engagement}/closing`

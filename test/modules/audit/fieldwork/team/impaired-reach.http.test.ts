@@ -59,7 +59,7 @@ test('an auditor with an impairment loses all access to their tort case, both be
   t.is((await second.client.get(file)).status, 200)
 })
 
-test('a later tort case at the agency is not in the impaired auditor’s list or tasks', async (t) => {
+test('after an auditor declares a relative at an agency, new tort cases of that agency are hidden from the auditor’s list and tasks', async (t) => {
   const {auditor, chief, agency, impair} = await inCharge(t)
   await impair()
   await readPageJson(auditor, '/audit/torts')
@@ -70,7 +70,7 @@ test('a later tort case at the agency is not in the impaired auditor’s list or
   }
 })
 
-test('an impaired auditor cannot register, correct, follow up or reply to external findings about that agency', async (t) => {
+test('an auditor with a relative at an agency cannot register, correct, follow up or reply to external findings about the agency', async (t) => {
   const {auditor, chief, agency, finding, impair} = await inCharge(t)
   await impair()
   const version = '1'
@@ -105,7 +105,7 @@ test('an impaired team member cannot import a ledger or create a working paper',
   t.deepEqual(await writes('A-2'), [403, 403])
 })
 
-test('an impaired auditor cannot include the barred agency’s finding in a reply about another agency’s finding', async (t) => {
+test('an auditor who is barred from an agency cannot bypass the bar by adding its finding to a reply about another agency', async (t) => {
   const {auditor, id, finding, impair} = await inCharge(t)
   const other = await postAccepted(t, auditor, others, externalFindingInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
   await impair()

@@ -102,7 +102,7 @@ test('a posting in a subunit of the agency, or in a unit merged into it, counts 
   t.is(found({units, postings: moved('beside', '2026-09-01')}).length, 0)
 })
 
-test('a group still counts as part of the agency only if it was moved out within the past year', (t) => {
+test('service in a work group that has been moved out of the audited agency bars an auditor only if the move was within the past year', (t) => {
   const units = (on: string) => [
     state('group', {parentId: 'agency'}),
     state('group', {parentId: 'other', validFrom: on}),
@@ -160,7 +160,7 @@ test('an auditor who advised the agency within the past year cannot audit it, bu
   t.is(found({advised: advised(null)}, {...engagement, kind: 'consulting'}).length, 0)
 })
 
-test('a declared impairment bars an auditor until it ends; after disclosure, only the chief auditor may continue', (t) => {
+test('a declared conflict of interest bars an auditor while it lasts, except for a chief auditor who has disclosed it', (t) => {
   t.like(found({rows: [row()]})[0], {bars: true, disclosed: false})
   t.is(found({rows: [row({endedOn: '2027-01-14'})]}).length, 0)
   t.is(found({rows: [row({endedOn: start})]}).length, 1)
@@ -169,7 +169,7 @@ test('a declared impairment bars an auditor until it ends; after disclosure, onl
   t.like(found({rows, chiefs: []})[0], {bars: true, disclosed: true})
 })
 
-test('the report’s facts count the auditors within the cooling-off period and the undisclosed barring impairments', (t) => {
+test('compliance rules receive the number of auditors in their cooling-off period and the number of undisclosed impairments that bar an auditor', (t) => {
   const impairments = found({
     postings: [...moved('agency', '2026-09-01'), posting('agency', null, 'two')],
     rows: [row({disclosedOn: start})],

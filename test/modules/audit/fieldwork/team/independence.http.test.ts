@@ -119,7 +119,7 @@ test('auditors acknowledge the code of ethics only for themselves, and cannot re
   t.regex((await self.get(`${list}/${other}`)).text, /15 มกราคม พ.ศ. 2570/)
 })
 
-test('only the chief auditor confirms the unit’s independence, which meets the yearly rule', async (t) => {
+test('only the chief auditor can confirm the audit unit’s independence, and doing so satisfies the rule that requires a yearly confirmation', async (t) => {
   const {deps, sign, head, unit} = await office(t)
   const chief = await sign('chief-auditor', head)
   await runComplianceCheck(deps, {full: true})
@@ -171,7 +171,7 @@ test('the page of auditors costs the same few queries however many there are', a
   t.is(queries.count(), few)
 })
 
-test('a check for a past date uses the auditors and the independence confirmation of that date', async (t) => {
+test('a compliance check for a past date uses the audit unit’s staff and its confirmation of independence as they were on that date', async (t) => {
   const {deps, unit, id, head, other, elsewhere} = await office(t)
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   const post = {positionNumber: null, positionTitle: null, positionType: null, positionLevel: null, positionSince: null}

@@ -41,7 +41,7 @@ type Line = {name: string; impairments: Record<string, string | null | {label: s
 const linesOf = (page: {independence: Line[]}, name: RegExp) =>
   page.independence.find((each) => name.test(each.name))?.impairments ?? []
 
-test('the chief auditor assigns a lead and a member once each, after which the team no longer blocks the start of fieldwork', async (t) => {
+test('the chief auditor can assign a lead and a member, but nobody twice, and a staffed team no longer blocks the start of fieldwork', async (t) => {
   const {chief, auditor, team, engagement, head, second, assign, page} = await office(t)
   t.regex((await chief.client.get(team)).text, /ยังไม่ได้มอบหมายผู้ตรวจสอบ/)
   t.is((await chief.client.get(`${team}/members/new`)).status, 200)
@@ -135,7 +135,7 @@ test('an auditor removed mid-engagement loses write access, and the team page li
   t.is((await chief.client.post(`${team}/members/${newId()}/removal`, {version: '1'})).status, 404)
 })
 
-test('an auditor who served at the agency within the past year cannot be assigned, but one who left a day earlier can', async (t) => {
+test('an auditor who served at the audited agency within the past year cannot join the team, but one who left just over a year ago can', async (t) => {
   const {id, chief, team, head, second, assign, cameFrom, page} = await office(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await cameFrom(second, agency, '2026-01-16')

@@ -140,7 +140,7 @@ test('a planned audit is listed with its outcome, and does not count as opened u
   t.like((await readPageJson(chief, report)).figures, unbegun)
 })
 
-test('an acknowledged annual report that lacks the newer figures does not change with the records', async (t) => {
+test('an annual report that the governor acknowledged before newer kinds of figures were introduced stays unchanged when audit records change', async (t) => {
   const {deps, chief, governor, bring} = await engagementReadyForReport(t)
   const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   await postAccepted(t, chief, `${report}/edit`, words())

@@ -6,7 +6,7 @@ import {auditedAgency, findingResponseInput} from '../../../../support/audit/fol
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
-test('each typed line becomes one document request, which shows as overdue and is visible to the auditee but no other agency', async (t) => {
+test('each line that an auditor types becomes a document request, which is marked when overdue and hidden from other agencies', async (t) => {
   const {auditor, contact, stranger, address: path} = await auditedAgency(t)
   await postAccepted(t, auditor, `${path}/requests`, ask)
   const {items} = await readPageJson(auditor, `${path}/requests`)

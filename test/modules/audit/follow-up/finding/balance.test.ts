@@ -13,7 +13,7 @@ test('repayments and recoveries in a tort case both reduce the debt, but not bel
   })
 })
 
-test('an amount that is not recorded does not become zero', (t) => {
+test('a finding’s balance reports an unrecorded amount as null rather than zero', (t) => {
   t.deepEqual(calculateFindingBalance({toReturn: 1000, returned: null, recovered: 0}), {
     returned: null,
     outstanding: 1000,

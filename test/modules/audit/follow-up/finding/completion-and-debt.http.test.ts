@@ -107,7 +107,7 @@ test('a finding’s balance is reconciled with its tort case, and the tort case 
   t.notRegex(await pageText(chief.client, `${address}/follow-up/print`), /ละเมิด/)
 })
 
-test('a debt that arises after the closure is explained and raises an alert', async (t) => {
+test('if money becomes owed on a finding after it was closed, the debt is shown with an explanation and an alert is raised', async (t) => {
   const {deps, chief, governor, finding, repay, take, verify, close, annual, agencyText, turnTo} = await owing(t)
   await take('reported', {amount: '100,000'})
   await take('payment', {amount: '30,000'})
@@ -128,7 +128,7 @@ test('a debt that arises after the closure is explained and raises an alert', as
   t.notRegex(await agencyText(), /ละเมิด|นาย ก|ไม่ได้บันทึกเหตุผล/)
 })
 
-test('the annual report tracks an ordered due date separately from the two-month limit, and a cancellation raises an alert', async (t) => {
+test('the annual report distinguishes a special audit’s own deadline from the standard two-month limit, and cancelling the audit raises an alert', async (t) => {
   const {deps, chief, governor, address, bring} = await engagementReadyForReport(t, {specialDueOn: '2027-01-31'})
   deps.clock.today = () => '2027-10-12'
   const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})

@@ -32,7 +32,7 @@ async function overdueFinding(t: ExecutionContext) {
 
 const letterOf = (doneOn: string, percent = '100') => ({doneOn, signer, percent, words: 'ครบแล้ว'})
 
-test('a timely completion letter that is entered after the verification meets the deadline', async (t) => {
+test('corrective action is on time if the agency’s completion letter is dated by the deadline, even if the letter is entered after verification', async (t) => {
   const {chief, record, refused, path, letterPath, verify, result, row} = await overdueFinding(t)
   const offersLetter = async () => (await chief.client.get(path)).text.includes(letterPath)
   await verify('verified', '1/10/2569')

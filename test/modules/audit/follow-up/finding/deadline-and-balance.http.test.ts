@@ -39,8 +39,8 @@ async function twoFindings(t: ExecutionContext) {
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     days: () => Promise.all([office.finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
     /**
-     * Submits the report with proposed orders due on 29 January and 30 June, and returns the path of the approval
-     * request.
+     * Submits the audit report with two corrective orders for the governor to give, due on 29 January and 30 June.
+     * Returns the path of the approval request.
      */
     async proposeOrders() {
       const {form} = await readPageJson(chief, `${address}/reporting`)
@@ -81,7 +81,7 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
   t.like(items, [{missed: true}, undefined])
 })
 
-test('a proposed order does not change a deadline if the governor only takes note, or if its paper signature is withdrawn', async (t) => {
+test('an order proposed in a report leaves the finding’s deadline unchanged if the governor only acknowledges the report or the recorded signature is withdrawn', async (t) => {
   const {chief, governor, proposeOrders, days} = await twoFindings(t)
   const paper = await proposeOrders()
   const pen = paperSignatureActions(t, chief.client, paper, governor.accountId)
@@ -92,7 +92,7 @@ test('a proposed order does not change a deadline if the governor only takes not
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
 })
 
-test('an amended report changes or cancels the deadlines of its orders, but keeps an extension if the order is unchanged', async (t) => {
+test('amending a report’s orders changes or cancels the deadlines they set, but a deadline extension survives if its order is unchanged', async (t) => {
   const {chief, governor, head, finding, second, report, proposeOrders, propose, days, id} = await twoFindings(t)
   await postAccepted(t, governor, `${await proposeOrders()}/signature`, giveOrdersInput)
   await postAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})

@@ -2,7 +2,8 @@ import test from 'ava'
 import {findingInput, setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
 
 /**
- * Form fields that are excluded, because they are not columns of the finding or their changes are recorded separately.
+ * The form fields that this test does not expect in a finding's change history. They are either not columns of the
+ * finding, or their changes are recorded separately.
  */
 const apart = ['papers', 'agencyId']
 

@@ -63,7 +63,7 @@ test('changes during a period leave its opening balance equal to the previous cl
   }
 })
 
-test('the next reports explain an opening balance changed by a withdrawal, a backdated repayment or backdated findings', async (t) => {
+test('if a withdrawal or a backdated entry changes a balance that was already reported, the next period’s reports explain the difference', async (t) => {
   const {owing, open, form, add, readNext, client, annual} = await reportedYear(t)
   await form(`${open}/mistake`).send({reason: 'บันทึกซ้ำ'})
   await form(`${owing}/follow-ups`).send({words: 'ใบเสร็จ', returned: '300', onDay: '30/9/2570'})
@@ -82,7 +82,7 @@ test('if a report was submitted before its period ended, the next reports explai
   for (const text of await readNext()) t.regex(text, /เนื่องจากมีความเคลื่อนไหว.*จาก 2 ข้อ เป็น 3 ข้อ/)
 })
 
-test('a signed copy’s closing balance can be corrected, and is kept when a request omits the balance fields', async (t) => {
+test('the closing balance recorded for a signed report can be corrected, and is unchanged by a correction that omits the balance fields', async (t) => {
   const {client, copies, form} = await reportedYear(t)
   await form(`${copies}/1`).send({closingCount: '5', reason: 'ตามฉบับลงนาม'})
   const correction = {letter: 'มห 902', signedOn: '1/10/2570', reason: 'พิมพ์ผิด', version: '2'}
@@ -93,7 +93,7 @@ test('a signed copy’s closing balance can be corrected, and is kept when a req
   t.notRegex(await pageText(client, nextPeriod), /ต่างจากยอดคงเหลือ/)
 })
 
-test('a follow-up report is compared with the annual report if no signed copy has a later balance', async (t) => {
+test('a follow-up report’s opening balance is compared with the annual report’s closing balance, unless a signed report has a later balance', async (t) => {
   const {client, copies, form, add} = await reportedYear(t)
   await add('เงินยืม', {issuedOn: '30/9/2570'})
   const fromAnnualReport = /ยอดยกมา 3 ข้อ ต่างจากยอดคงเหลือ 2 ข้อ ณ วันที่ 30 กันยายน/

@@ -183,7 +183,7 @@ test('when two auditors open the same case at once, the second gets a conflict a
   t.is((await readPageJson(second, tort)).steps.length, 1)
 })
 
-test('a mistyped step is corrected or withdrawn with a reason, and the history keeps both', async (t) => {
+test('a mistyped step of a tort case can be corrected or withdrawn with a reason, and both actions appear in the history', async (t) => {
   const {auditor, tort, ruled, take} = await damaged(t)
   await ruled()
   const committee = (await readPageJson(auditor, tort)).steps[2].correct

@@ -38,7 +38,7 @@ const inquired = [
 const liable = at('ruling', '2024-02-29', {outcome: 'liable', amount: 600})
 const ordered = [...inquired, liable, at('sent', '2024-03-01'), at('order', '2024-04-01', {amount: 500})]
 
-test('each step determines the next stage, whose due date follows that stage’s setting', (t) => {
+test('each recorded step of a tort case determines the next step, whose due date comes from the configured time limit', (t) => {
   const opinion = at('opinion', '2024-03-20', {outcome: 'liable', amount: 500})
   const all = [...ordered.slice(0, 5), opinion, ...ordered.slice(5), at('payment', '2024-04-02', {amount: 500})]
   t.deepEqual(
@@ -82,7 +82,7 @@ test('no due date falls after the end of a limitation period, and an order to pa
   t.deepEqual(standing(...ordered).limitations, [])
 })
 
-test('an opinion received after the order to pay requires a new order only if the amount differs', (t) => {
+test('a review opinion on a tort case that arrives after the payment order requires a new order only if it states a different amount', (t) => {
   const opinion = (amount: number) => at('opinion', '2024-09-01', {outcome: 'liable', amount})
   t.like(standing(...ordered, opinion(500)), {next: 'payment', amount: 500})
   t.like(standing(...ordered, opinion(700)), {next: 'order', amount: 500})

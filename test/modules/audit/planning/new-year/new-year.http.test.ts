@@ -137,7 +137,7 @@ test('the new plan carries over or drops unfinished audits, and the records of b
   t.deepEqual(await unopened(2573), [], 'carried a second time')
 })
 
-test('carry-over decisions made in October amend the approved plan, reuse a manually entered duplicate item, and can be changed', async (t) => {
+test('carrying audits over after the new year’s plan is approved amends the plan, reuses a matching plan item, and can be revised', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, first, second, third, approve, unopened} = office
   const next = await postAccepted(t, chief, '/audit/plans', {year: '2572'})
@@ -182,7 +182,7 @@ const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: Staff; 
     personDays: '10',
   })
 
-test('the reason for dropping an audit also explains its uncovered high risk, as long as the audit stays dropped', async (t) => {
+test('while a high-risk audit stays dropped, the reason for dropping it also serves as the plan’s explanation for not covering that risk', async (t) => {
   const {deps, chief, first} = await yearEnding(t)
   const next = await submit(t, chief, carryOver, {...as('dropped', first), reason})
   await submit(t, chief, draft, {scoresReason: 'ไม่เปลี่ยน'})
@@ -232,7 +232,7 @@ test('an unplanned audit that is carried over and later cancelled cannot be open
   }
 })
 
-test('carried-over audits require a budget, and count in the new year’s list and overview', async (t) => {
+test('audits carried over from last year require a budget, and are included in the new year’s audit list and overview', async (t) => {
   const {deps, chief, governor, second, roads, stores, approve} = await yearEnding(t)
   await writeFixture(deps, (db) =>
     db.updateTable('engagement').set({state: 'fieldwork', startedOn: '2028-08-01'}).execute(),
@@ -255,7 +255,7 @@ test('carried-over audits require a budget, and count in the new year’s list a
   )
 })
 
-test('the approval request links to the dropped audits, and the printed plan lists the undecided ones', async (t) => {
+test('a new plan’s approval request links to last year’s dropped audits, and its printout lists the audits neither carried over nor dropped', async (t) => {
   const office = await yearEnding(t)
   const {chief, governor, first} = office
   const ordered = await special(t, office)
@@ -291,7 +291,7 @@ test('a plan recorded from paper that drops an audit takes effect only after a s
   t.regex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
 })
 
-test('the printout of a plan recorded from paper does not list the audits that are currently undecided', async (t) => {
+test('the printout of a plan that was approved on paper does not list last year’s audits that still await a carry-over decision', async (t) => {
   const office = await fourAccountOffice(t)
   const {deps, auditor, governor} = office
   await plannedAudit(t, office)
@@ -333,7 +333,7 @@ test('three forms produce a complete draft plan from the long-term plan, the ris
   ])
 })
 
-test('scheduled days that passed unused count as unscheduled again, and the audit notice states only the new dates', async (t) => {
+test('scheduled audit days that pass without work must be scheduled again, and the audit notice states only the new dates', async (t) => {
   const {deps, chief, engagement, what, head} = await engagementToSchedule(t)
   await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
   // Backdates `recordedAt`, which was set from the machine's real clock.

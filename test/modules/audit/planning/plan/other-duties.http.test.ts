@@ -39,7 +39,7 @@ test('an incompatible duty that is entered after it ended remains a past breach 
   t.deepEqual(await states(), ['met null'])
 })
 
-test('each incompatible duty between the start of the records and today has its own compliance result', async (t) => {
+test('each incompatible duty that an auditor has held since record keeping began gets its own compliance result', async (t) => {
   const {deps, record, states} = await dutyOffice(t)
   await record('2026-01-01', '2026-09-30')
   await record('2026-01-01', '2026-10-01')
@@ -60,7 +60,7 @@ test('an incompatible duty is a breach only from the date on which the official 
   t.deepEqual(await states(newcomer), ['past 2027-03-01'])
 })
 
-test('leaving the audit unit ends the breach for an incompatible duty, and the result then links to no form', async (t) => {
+test('leaving the audit unit ends an auditor’s breach for an incompatible duty, and no form to fix the breach is offered any more', async (t) => {
   const {id, chief, auditorId, record, results, states, moveInMarch} = await dutyOffice(t)
   await record('2026-10-15')
   await moveInMarch(auditorId, id(treasury))

@@ -25,7 +25,7 @@ async function twoYears(t: ExecutionContext) {
   return {...office, next, copies, add, lines}
 }
 
-test('plan items of two years are matched through their copied auditable area, whatever their titles', async (t) => {
+test('two years’ plan items are matched if one’s auditable area was copied from the other’s, even if their titles differ', async (t) => {
   const {plan, next, road, well, copies, add, lines} = await twoYears(t)
   await add(plan, {what: 'ตรวจจัดซื้อจัดจ้าง', auditableId: idFromPath(road)})
   await add(plan, {what: 'ตรวจบ่อบาดาล', auditableId: idFromPath(well)})

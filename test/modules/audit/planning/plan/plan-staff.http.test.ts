@@ -106,7 +106,7 @@ for (const forms of [
   })
 
 for (const way of ['proposal', 'from-paper', 'typed'])
-  test(`a draft plan's capacity excludes an auditor who leaves before its year, or warns if the count was entered by hand: ${way}`, async (t) => {
+  test(`a draft plan excludes the days of an auditor who leaves before its year, or warns if the number of auditors was entered by hand: ${way}`, async (t) => {
     const office = await setUpAuditPlanning(t)
     const {deps, chief, auditor, governor, plan} = office
     await postAccepted(
@@ -130,7 +130,7 @@ for (const way of ['proposal', 'from-paper', 'typed'])
     t.regex((await chief.client.getJson(`${plan}/print`)).text, way === 'typed' ? /"2 คน/ : /"1 คน/)
   })
 
-test('a risk assessment recorded from paper stays open on the new-year checklist while it has no scores', async (t) => {
+test('the new-year checklist shows a risk assessment that was done on paper as incomplete until its scores are entered', async (t) => {
   const office = await fourAccountOffice(t)
   const {auditor, governor, treasury} = office
   await postAccepted(t, auditor, '/audit/universe', auditableInput(treasury, {year: '2570'}))

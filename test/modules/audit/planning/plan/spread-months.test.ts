@@ -93,7 +93,7 @@ test('a plan spread over the months can be fully scheduled if it needs at most t
   t.deepEqual(unplaced, [])
 })
 
-test('an audit keeps last year’s months while they have room, and the next audit gets the emptiest month', (t) => {
+test('audits are planned in the same months as last year until those months are full, and then in the least busy month', (t) => {
   const audits = ['first', 'second', 'third'].map((id) => audit(id, 30, {months: [11, 12]}))
   const chosen = spreadOverMonths(unitWith([null, null]), [audits])
   t.deepEqual(

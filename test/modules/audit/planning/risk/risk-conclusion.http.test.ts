@@ -91,7 +91,7 @@ test('a score on a different scale cannot be carried forward, and a year without
 
 type Line = {outcome: string; said: string; rule: {title: string}}
 
-test('the rule on high risks is breached if the assessment was finalised with only one of thirteen areas scored', async (t) => {
+test('the rule that a plan must cover high risks is breached if the risk assessment was finalised with only one of thirteen areas scored', async (t) => {
   const {deps, unit, chief, id} = await auditOffice(t)
   const plan = await postAccepted(t, chief, '/audit/plans', {year: '2571'})
   const line = async (): Promise<Line> => {
@@ -111,7 +111,7 @@ test('the rule on high risks is breached if the assessment was finalised with on
     t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
 })
 
-test('the governor can sign a plan that discloses unscored areas, and also an older request without that disclosure', async (t) => {
+test('the governor can sign a plan that discloses areas without a risk score, and also a plan submitted before that disclosure was introduced', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, propose} = office
   await postAccepted(t, chief, `${plan}/items`, planItemInput(office))

@@ -99,7 +99,7 @@ test('when two auditors save the scoring grid at once, both sets of scores are s
   t.deepEqual(await stored(), Array(6).fill({risk: 200, assessors: 2}))
 })
 
-test('saving a stale scoring grid does not overwrite rows that it left unchanged, and reports rows that both tabs changed', async (t) => {
+test('saving the scoring grid from an outdated tab keeps newer scores in unedited rows, and reports a conflict for rows edited in both tabs', async (t) => {
   const {chief, a, b, stored} = await universe(t)
   await postAccepted(
     t,

@@ -6,13 +6,13 @@ const seeded = {seed: 2571, numRuns: 200}
 const clean = {lastAuditedOn: null, openFindings: 0, followed: 0, audits: [], others: [], othersAtAgency: []}
 const plain = {fiscalYear: 2571, scale: 5, size: null, last: null}
 
-test('the suggested score counts the time since the last audit in fiscal years', (t) => {
+test('the suggested risk score rises with the number of fiscal years since the last audit', (t) => {
   const of = (lastAuditedOn: string | null) =>
     suggestRiskScores({...plain, track: {...clean, lastAuditedOn}}).operations
   t.deepEqual([null, '2025-09-30', '2025-10-01', '2026-09-30', '2026-10-01'].map(of), [5, 5, 3, 3, 1])
 })
 
-test('budgets are ranked into thirds, and equal budgets get the same rank', (t) => {
+test('budgets are classified by size into a lowest, middle and highest third, and equal budgets fall in the same third', (t) => {
   const budgets = [60, 10, null, 30, 20, 50, 40]
   t.deepEqual(budgets.map(buildBudgetRanker(budgets)), [2, 0, null, 1, 0, 2, 1])
   t.deepEqual([7, 7, 7].map(buildBudgetRanker([7, 7, 7])), [0, 0, 0])

@@ -102,7 +102,7 @@ test('nobody is proposed both to advise an agency and to audit it', async (t) =>
   await postAccepted(t, chief, page.action, acceptScheduleInput(page))
 })
 
-test('rescheduling after sick leave keeps the days already worked and replaces the lost days, including backdated ones', async (t) => {
+test('rescheduling an audit after sick leave keeps the days already worked and replaces the missed days, even if the leave is entered afterwards', async (t) => {
   const {deps, chief, head, other, place} = await engagementToSchedule(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-10'
@@ -136,7 +136,7 @@ for (const cause of ['is barred', 'has left'])
     t.deepEqual(await stored(deps), [`2027-11-01 2027-11-09 7 ${other}`, `2027-11-01 2027-12-01 23 ${head}`])
   })
 
-test('a specially ordered audit displaces planned work, and cannot be accepted without also moving that work', async (t) => {
+test('a proposed schedule moves planned audits to make room for a specially ordered audit, which cannot be accepted without those moves', async (t) => {
   const {deps, chief, head, other, place, special} = await engagementToSchedule(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-01'

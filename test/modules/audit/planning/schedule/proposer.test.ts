@@ -115,7 +115,7 @@ test('a high-risk audit is scheduled first, and the other audits are spread over
   t.deepEqual(starts([work('x'), work('y'), work('z', high)]), ['z a 10-01', 'x a 11-01', 'y a 12-01'])
 })
 
-test('an audit with several possible months leaves a month free for an audit that has only that month', (t) => {
+test('an audit that can take place in several months is not scheduled in the only month that another audit can use', (t) => {
   t.deepEqual(starts([work('x', high), work('y', {months: [10], unplaced: 19})]), ['x a 11-01', 'y a 10-01'])
 })
 

@@ -36,7 +36,7 @@ async function desk(t: ExecutionContext) {
   }
 }
 
-test('after the audit notice, moving one slot moves the whole team, and each member is checked for conflicts', async (t) => {
+test('once the auditee has been notified, moving one auditor’s dates moves the whole team, and each member is checked for schedule conflicts', async (t) => {
   const {chief, head, other, place, move, days, notify} = await desk(t)
   await place(head, november(8, 12))
   await place(other, november(3, 5))
@@ -55,7 +55,7 @@ test('after the audit notice, moving one slot moves the whole team, and each mem
   t.deepEqual(await days(), ['15-19:5', '18-22:3'])
 })
 
-test('a conflicting move shows the reason field first, prefilled only if the slot has a reason for the same kind of conflict', async (t) => {
+test('if moving an auditor’s dates causes a conflict, the form asks for a reason first, and prefills an earlier reason only for the same kind of conflict', async (t) => {
   const {chief, head, place, slots, special} = await desk(t)
   await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'vacation', ...november(11, 11)})
   await postAccepted(
@@ -86,7 +86,7 @@ test('the letter about new audit dates is archived with the chief auditor’s ed
   await assertIssued()
 })
 
-test('moving a notified audit offers a letter with the new dates until one is recorded, and leaves the original notice unchanged', async (t) => {
+test('rescheduling an announced audit prompts for a letter with the new dates until the letter is recorded, and leaves the original notice unchanged', async (t) => {
   const {deps, chief, head, place, move, notify, engagement} = await desk(t)
   await place(head, november(1, 5))
   await notify()
@@ -128,7 +128,7 @@ test('an auditor’s slots with no working day between them are merged, unless t
   t.deepEqual(await days(), ['01-02:1', '08-12:5', '03-16:10'])
 })
 
-test('a new holiday flags a slot until it is saved again', async (t) => {
+test('a scheduled period that loses a working day to a new holiday shows a warning until the period is saved again', async (t) => {
   const {chief, staff, head, place, move} = await desk(t)
   await place(head, november(1, 5, 3))
   const isFlagged = async () => (await fetchPageText(chief, schedule2571Path)).includes('วันทำการลดลง 1 วัน')
@@ -140,7 +140,7 @@ test('a new holiday flags a slot until it is saved again', async (t) => {
   t.false(await isFlagged())
 })
 
-test('a specially ordered audit’s due date appears on Today and limits its slots, and postponing the date raises an alert', async (t) => {
+test('a specially ordered audit’s deadline appears on the Today page and limits the dates that can be scheduled, and postponing it raises an alert', async (t) => {
   const {chief, governor, agency, head, slots} = await desk(t)
   const order = {
     title: 'ตรวจกรณีร้องเรียน',
@@ -173,7 +173,7 @@ test('the printed schedule lists unscheduled work, and warns about years without
   t.regex(await fetchPageText(chief, '/audit/schedule/print?year=2571'), /ยังไม่ได้หักวันหยุด.*ยังไม่ได้จัดลงปฏิทิน.*25 คนวัน/s)
 })
 
-test('a move without an end date keeps the number of working days', async (t) => {
+test('moving a scheduled period without entering an end date keeps its number of working days', async (t) => {
   const {chief, head, place, move, days, slots} = await desk(t)
   await place(head, november(1, 6, 3))
   const form = `/audit/schedule/slots/${(await slots())[0]!.id}/edit`
@@ -186,7 +186,7 @@ test('a move without an end date keeps the number of working days', async (t) =>
   t.is((await move({fromDay: '15/11/2570', personDays: '6', accept: 'tooManyDays', reason: 'เร่งด่วน'})).status, 422)
 })
 
-test('the form of a move lists the periods that move with it', async (t) => {
+test('the form for moving an auditor’s scheduled period lists the other periods of the team that will also move', async (t) => {
   const {chief, head, other, place, move, days, slots, notify} = await desk(t)
   await place(head, november(8, 12))
   await place(other, november(1, 2))

@@ -52,7 +52,7 @@ test('undoing the move of a notified audit restores the whole team’s slots, an
   t.deepEqual(await days(), ['01-05:5', '03-05:3'])
 })
 
-test('the message after undoing mentions the team only if a member is left without a slot', async (t) => {
+test('the confirmation after undoing a schedule change mentions the audit team only if a team member is left with no scheduled days', async (t) => {
   const {head, other, place, moveFirst, save} = await chart(t)
   await place(head, november(1, 5))
   const messageAfter = async ({undo}: {undo: unknown}) => (await save(undoPath, {undo: JSON.stringify(undo)})).message
@@ -60,7 +60,7 @@ test('the message after undoing mentions the team only if a member is left witho
   t.regex(await messageAfter(await moveFirst({...november(1, 5), officialId: other})), /ยังคงอยู่ในคณะ/)
 })
 
-test('undoing separates merged slots, and restores the reason of an accepted warning', async (t) => {
+test('undoing a schedule change separates the periods that it merged, and restores the reason given for overriding a warning', async (t) => {
   const {chief, what, head, place, moveFirst, save, undo, days, slots} = await chart(t)
   await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'training', ...november(2, 2)})
   await place(head, {...november(1, 5), accept: 'leave', reason: 'อบรมครึ่งวัน'})

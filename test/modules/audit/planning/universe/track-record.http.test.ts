@@ -63,7 +63,7 @@ test('an auditable area’s last audit date is the end date of its engagement’
   t.is((await listed(2571)).lastAuditedOn, null)
 })
 
-test('an auditable area keeps its audit history in later years when copied, renamed or re-entered, and manually entered history also counts', async (t) => {
+test('an auditable area keeps its audit history, including history entered by hand, when it is copied to a later year, renamed or re-entered', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
   await postAccepted(t, chief, `${list}/copies/2572`)
   await bring(ended)
@@ -117,7 +117,7 @@ test('the export includes the audit history, and importing it into another year 
   })
 })
 
-test('an unplanned engagement counts for the auditable area it is linked to, until it is unlinked', async (t) => {
+test('an unplanned engagement is part of an auditable area’s audit history only while it is linked to that area', async (t) => {
   const {chief, auditor, governor, agency, engagementId, id} = await setUpAuditInFieldwork(t, ended)
   const path = await postAccepted(t, chief, list, auditableInput(agency))
   const other = await postAccepted(t, chief, list, auditableInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))

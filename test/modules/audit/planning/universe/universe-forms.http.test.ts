@@ -100,7 +100,7 @@ once('columns in millions or percentages are not read as baht', async (t) => {
   t.like(await rowsAt(await send(file)), [{input: {budget: null, disbursed: null}}])
 })
 
-test('the import asks once about an unknown heading or value, and saves the choice for auditors only', async (t) => {
+test('the import asks once what an unknown heading or value means, and remembers the answer for auditors but not for other roles', async (t) => {
   const {auditor, chief, staff, id, send} = await desk(t)
   const {client} = auditor
   const file = csv('หน่วยงาน,ประเภท,สิ่งที่จะดู', 'สสจ.,Assets,ก', 'สสจ.,Assets,ข', `${treasury},Assets,ค`)
@@ -127,7 +127,7 @@ test('the import asks once about an unknown heading or value, and saves the choi
   for (const path of [items[0].href, asking]) t.is((await hr.client.get(path)).status, 404)
 })
 
-once('a preview that was stored without its file still opens', async (t) => {
+once('an import preview can be opened even if the uploaded file was not stored with it', async (t) => {
   const {deps, auditor, send} = await desk(t)
   const address = await send(formFile('71-universe-control.xlsx'))
   const problems = [{column: 'ประเภท', message: {key: 'audit.import.kindUnknown', values: {kind: 'ก'}}}]

@@ -223,7 +223,7 @@ test('copying the previous year adds each auditable area once and skips those of
   t.true([403, 404].includes((await head.client.post(`${list}/copies/2573`, {})).status))
 })
 
-test('copying from last year is offered only while uncopied areas remain, and a renamed copy still counts as copied', async (t) => {
+test('copying last year’s auditable areas is offered only while some are uncopied, and an area whose copy was renamed is not offered again', async (t) => {
   const {chief, id, add, merge} = await universe(t)
   const offered = async () => (await readPageJson(chief, `${list}?year=2572`)).copy !== null
   t.false(await offered(), 'last year is empty')

@@ -34,7 +34,7 @@ async function hrOffice(t: ExecutionContext, more: Fields = {}) {
   return {deps, nobody, client, unitId, id, path, row, openCard}
 }
 
-test('the form of a card has only its fields, and leaves all other values as they are', async (t) => {
+test('the edit form for one section of a personnel file shows only that section’s fields, and leaves all other values unchanged', async (t) => {
   const {row, openCard} = await hrOffice(t, {onProbationSince: '1/10/2569', probationExtended: 'yes'})
   const before = await row()
   const {names, send} = await openCard('person')
@@ -45,7 +45,7 @@ test('the form of a card has only its fields, and leaves all other values as the
   t.is(after.phone, '042-111-111')
 })
 
-test('every field of the whole form is on a card, and each card saves its change', async (t) => {
+test('every field of the full edit form belongs to a section of the personnel file, and each section’s form saves its changes', async (t) => {
   const {row, openCard} = await hrOffice(t)
   const changes = {
     person: {surname: 'ใจงาม'},
@@ -64,7 +64,7 @@ test('every field of the whole form is on a card, and each card saves its change
   t.like(await row(), {surname: 'ใจงาม', salary: 2_600_000, birthDate: '1988-03-06', onProbationSince: '2026-10-01'})
 })
 
-test('when a change causes an error at a field of another card, the form shows that card too', async (t) => {
+test('if editing one section of a personnel file makes a field in another section invalid, the form shows that section too', async (t) => {
   const {openCard} = await hrOffice(t, {onProbationSince: '1/10/2556'})
   const {status, text} = await (await openCard('days')).send({enteredOn: '1/10/2557'})
   t.is(status, 422)
@@ -109,7 +109,7 @@ test('the personnel file offers edit links and new orders to HR, but not to a re
   t.is((await head.get(`${path}/correction?card=person`)).status, 403)
 })
 
-test('the telephone and email have their own card and form', async (t) => {
+test('the telephone number and email address have their own section and edit form in the personnel file', async (t) => {
   const {client, path, row, openCard} = await hrOffice(t)
   t.regex((await client.get(path)).text, /id="contact".*card(=|&#x3D;)contact/s)
   const {names, send} = await openCard('contact')

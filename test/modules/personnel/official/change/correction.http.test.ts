@@ -38,7 +38,7 @@ async function hrOffice(t: ExecutionContext) {
 
 const errorsOf = (answer: {json(): {error: {fields: Record<string, string>}}}) => answer.json().error.fields
 
-test('adding an official stores dated rows with their known start dates, and an event with the national ID encrypted', async (t) => {
+test('adding an official stores history rows with their known start dates, and an audit trail event in which the national ID is encrypted', async (t) => {
   const at = await hrOffice(t)
   const made = await at.client.post(
     '/personnel/officials',
@@ -236,7 +236,7 @@ test('a future-dated change stays pending until its date, and can be withdrawn',
   t.deepEqual(event?.payload, {before: {salary: 2_547_000}, after: {salary: 2_700_000}})
 })
 
-test('an edited value must be marked as a change or a correction, and its dates must be in a valid sequence', async (t) => {
+test('the user must say whether an edit is a real change or the correction of an error, and its dates must be in a valid order', async (t) => {
   const at = await hrOffice(t)
   const wrongs: [typed: Record<string, string>, field: string][] = [
     [{salary: '27,000'}, 'salaryManner'],

@@ -16,7 +16,10 @@ import {insertOfficialFromForm} from '../../../../support/personnel/official-for
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
-/** A step of the test: a person changes or corrects one kind of dated row, or days pass. */
+/**
+ * One generated step of the test. Either a user changes or corrects part of an official's history, such as the salary,
+ * or the clock advances by some days.
+ */
 type Move = {kind: DatedKind; manner: 'change' | 'correction'; days: number | null; value: number}
 type Step = Move | {pass: number}
 
@@ -42,7 +45,7 @@ const sayings: Record<DatedKind, (value: number) => [field: string, typed: strin
   },
 }
 
-/** The fields of the form for a row, as text. */
+/** Converts an official’s database row to the text values of the correction form. */
 const formOf = (row: OfficialRow): Record<string, string> => {
   const shown = (value: unknown) => (value === null ? '' : String(value))
   const {salary, probationExtended: _, absenceExcused: __, ...rest} = row
@@ -54,7 +57,10 @@ const formOf = (row: OfficialRow): Record<string, string> => {
 
 const ended = {signal: new AbortController().signal} as JobRun
 
-/** The reference model: for each type of dated row, the values with their start dates, latest first. */
+/**
+ * The expected history of an official. For each kind of history, such as the salary, it lists the values with their
+ * start dates, latest first.
+ */
 type Ledger = Record<DatedKind, {from: Day | null; value: string | number}[]>
 
 /** Applies a change or correction to the reference model. */

@@ -194,7 +194,8 @@ test('a file costs the same number of queries however long its history is', asyn
     t.is((await client.get(`${file(at.here.id)}${query}`)).status, 200)
     return queries.count()
   }
-  // The first request for a day also reads who is on study leave, which is then cached for all files.
+  // Warms the cache. The first request for each date runs an extra query to find who is on study leave, and the result
+  // is cached for all personnel files.
   await cost('')
   await cost('?asOf=2020-01-01')
   const short = await cost('')

@@ -87,7 +87,7 @@ test('a role assigned after a move is not ended by later corrections of the file
   t.deepEqual(await rolesOf(), ['unit-head'])
 })
 
-test('a move ends the official’s acting orders in the old office, and the administrator and unit head see the unfilled role', async (t) => {
+test('a transfer ends the official’s acting appointments in the old office, and the administrator and unit head see that the role is vacant', async (t) => {
   const {deps, id, officialId, hr, own, staff} = await holder(t, 'agency-hr-clerk')
   const admin = await staff('administrator', 'ผู้ดูแลระบบ')
   const head = await staff('unit-head', 'คลังจังหวัดมุกดาหาร', {unitId: id(treasury)})

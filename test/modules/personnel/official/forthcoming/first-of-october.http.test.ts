@@ -89,7 +89,7 @@ for (const who of ['newcomer', 'returner'])
     t.notRegex((await o.second.get('/alerts')).text, /สิ้นสุด/)
   })
 
-test('a newcomer’s role ends on its start date if no move-in order exists, and is restored when the order is recorded', async (t) => {
+test('a role granted in advance to an incoming official is revoked on its start date if no transfer order exists, and restored once the order is recorded', async (t) => {
   const o = await office(t, elsewhere)
   await o.grant('governor')
   await o.night(october)

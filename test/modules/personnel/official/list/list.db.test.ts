@@ -171,7 +171,7 @@ test('the list is empty for the administrator, and shows an official without a r
   t.deepEqual((await allPages(deps, caller.ability, {})).ids, [rows[7]?.id])
 })
 
-test('a role scoped to the Provincial Office does not see the staff of the audit unit that belongs to it', async (t) => {
+test('a role limited to the Provincial Office cannot see the audit unit’s staff, although that unit is part of the office', async (t) => {
   const {deps, units, rows} = await register(t)
   const {ability} = await callerOf(deps, units, 'hr-head', provincialOffice, null)
   const {ids} = await allPages(deps, ability, {})

@@ -48,7 +48,7 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
   t.deepEqual(await namesAt(hr, counts.lines[1].href), ['ขจร'])
 })
 
-test('approved study leave is the status on the list, in its filter, in its counts and in the file', async (t) => {
+test('an official on approved study leave has that status in the staff list, its status filter, its totals and the personnel file', async (t) => {
   const {deps, hr, add} = await rosterOffice(t)
   const student = await add('กมล')
   await insertTestLeave(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
@@ -62,7 +62,7 @@ test('approved study leave is the status on the list, in its filter, in its coun
   t.regex((await hr.getJson(`${staff}/${student.id}/record`)).text, /ลาศึกษาต่อ/)
 })
 
-test('a field of study is found in every degree of a file, however the degree is written', async (t) => {
+test('filtering by field of study searches all of an official’s degrees, whether they are abbreviated or written in full', async (t) => {
   const {hr, add} = await rosterOffice(t)
   await add('กมล', {education: 'น.บ.'})
   await add('ขจร', {education: 'รป.ม.'})

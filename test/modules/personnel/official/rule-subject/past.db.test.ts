@@ -36,7 +36,7 @@ async function register(t: ExecutionContext) {
   return {deps, caller, provinceId, official, write, on}
 }
 
-test('rule facts show a past absence on every day that it lasted, including days before it was recorded', async (t) => {
+test('compliance checks for past dates see an absence on every day that it lasted, including days before it was recorded', async (t) => {
   const {write, on} = await register(t)
   await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
   await write('2027-03-01', {absentSince: '', absenceExcused: ''})
@@ -53,14 +53,14 @@ test('an excuse recorded later applies to the whole absence', async (t) => {
   t.like(await on('2027-02-12'), {absenceExcused: true})
 })
 
-test('an absence entered and removed on the same day never appears in rule facts', async (t) => {
+test('compliance checks ignore an absence that was entered and removed on the same day', async (t) => {
   const {write, on} = await register(t)
   await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
   await write('2027-02-10', {absentSince: '', absenceExcused: ''})
   t.like(await on('2027-02-05'), {absentSince: null})
 })
 
-test('rule facts show probation on dates before it was passed, and omit the evaluation count on dates before it was recorded', async (t) => {
+test('compliance checks for past dates see a probation that has since ended, but not an evaluation count that was recorded later', async (t) => {
   const {deps, caller, provinceId, official, write, on} = await register(t)
   await write('2027-02-10', {onProbationSince: '1/10/2569', probationEvaluations: '1'})
   const effectiveOn = '2027-04-01'

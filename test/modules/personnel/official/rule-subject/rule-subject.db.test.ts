@@ -20,7 +20,7 @@ async function register(t: ExecutionContext, count: number) {
   return {deps, people, unitId: id(treasuryOfficeName)}
 }
 
-test('an official’s rule facts report empty fields as null, but omit `absenceExcused` while it is unknown', async (t) => {
+test('the data passed to compliance rules has null for an official’s empty fields, but omits `absenceExcused` while it is unknown', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const [row] = people
   t.deepEqual(await officialRuleSubject.facts(deps, {ids: [row?.id ?? '']}), [
@@ -52,7 +52,7 @@ test('an official’s rule facts report empty fields as null, but omit `absenceE
   t.like(again?.facts, {absentSince: '2027-01-04', absenceExcused: false, positionType: null, probationExtended: true})
 })
 
-test('rule facts are loaded in batches of one query each, covering every serving official once and no one who has left', async (t) => {
+test('compliance data is loaded with one query per batch, and covers each serving official once and nobody who has left', async (t) => {
   const {deps, people} = await register(t, 7)
   await deps.db
     .updateTable('official')
@@ -92,7 +92,7 @@ test('a national ID encrypted with a lost key is treated as unknown, and breaks 
   t.is((await client.post(`/personnel/officials/${people[0]?.id}/revelation`)).status, 409)
 })
 
-test('every fact that a rule can find missing links to its field in the correction form', async (t) => {
+test('every value that a compliance rule can report as missing links to its field in the official’s correction form', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
@@ -110,7 +110,7 @@ test('every fact that a rule can find missing links to its field in the correcti
   }
 })
 
-test('rule facts contain the retirement date that the register calculates from the birth date', async (t) => {
+test('compliance rules receive the retirement date that the personnel register calculates from the birth date', async (t) => {
   const {deps, unitId} = await register(t, 0)
   for (let number = 1; number <= 4; number += 1) {
     const birth = addDays('1967-09-30', number)

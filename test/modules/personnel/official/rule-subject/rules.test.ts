@@ -12,7 +12,7 @@ const catalogue = loadCatalogue('rules', allRuleSubjects)
 const asOf = '2027-01-15'
 const calendar = shippedCalendar()
 
-/** Facts of an official who breaches every rule that applies. */
+/** The input for compliance rules that describes an official who breaches every applicable rule. */
 const amiss = {
   nationalId: '1234567890122',
   birthDate: '1990-01-01',

@@ -153,7 +153,8 @@ test('the list as of a date scans the name index, and reads dated rows from cove
   const [list = []] = (await plans()).filter((steps) => steps.join().includes('official_by_name'))
   t.true(list.length > 3)
   for (const step of list) {
-    // MySQL sorts the few dated rows of one official, which is acceptable because the list itself is not sorted.
+    // MySQL's query plan may sort the few history rows of a single official. That is acceptable, because the test only
+    // forbids sorting the whole list of officials.
     if (!(isMysqlPass && step.startsWith('dated ref'))) t.notRegex(step, /TEMP B-TREE|filesort/i)
     if (/dated/.test(step))
       t.regex(step, /COVERING INDEX official_\w+_by_official|official_\w+_by_official .*Using index/)

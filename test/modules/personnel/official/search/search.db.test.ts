@@ -169,7 +169,7 @@ test('a search for part of a name does no full table scan', async (t) => {
   }
 })
 
-quick(test)('search buckets follow name order, and survive packing and unpacking', (t) => {
+quick(test)('the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding', (t) => {
   const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
   const ranges = names.sort().map((key) => bucketNamePrefix(calculateOfficialBucket(key)))
   t.deepEqual(

@@ -108,7 +108,7 @@ test('delegated authority starts and ends at midnight in Bangkok, without any ba
   t.is((await deps.db.selectFrom('personnelOrder').select('state').executeTakeFirstOrThrow()).state, 'in-force')
 })
 
-test('authority granted by an order ends on the date of a cancelling order, and cannot be ended on the mandate’s page', async (t) => {
+test('authority granted by a personnel order ends when another order cancels it, and cannot be ended directly on the delegation’s page', async (t) => {
   const here = await house(t)
   const {office, recorded, line, night, deps} = here
   const {order} = await recorded({kind: 'act-for'}, line())

@@ -33,7 +33,7 @@ async function desk(t: ExecutionContext, kind = 'relocate') {
   return {...hr, order, send: (bytes: Uint8Array) => hr.send(`${order}/annexes`, bytes)}
 }
 
-test('the official annex layout gives the same order lines as the plain layout, and errors are reported at their columns', async (t) => {
+test('an order’s list of officials imports identically from the government form and from a plain table, and errors name their columns', async (t) => {
   const {client, send, page} = await desk(t)
   const {items} = await send(formFile('86-annex-with-errors.xlsx'))
   t.deepEqual(
@@ -100,7 +100,7 @@ once(
 )
 
 once(
-  'a column that may hold old values raises a question on every upload, unless the column of new values is also present',
+  'the import always asks whether an ambiguous column holds old or new values, unless another column clearly holds the new values',
   async (t) => {
     const {send, answered} = await desk(t, 'promote')
     const file = (...headings: string[]) =>
@@ -141,7 +141,7 @@ for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
     },
   )
 
-test('answers about an unknown heading and office are remembered, and a stale tab cannot apply the annex', async (t) => {
+test('the import remembers how the user mapped an unknown heading and office, and an outdated preview cannot be applied', async (t) => {
   const {client, order, send, answer, answered, id} = await desk(t)
   const file = workbookWithLayouts(
     replaceTableTexts(await readCleanTable(formFile('85-annex-control.xlsx')), {

@@ -56,7 +56,7 @@ test('correcting an applied order to a future date undoes its effect until that 
   t.like(await file(), {status: 'พ้นจากราชการ'})
 })
 
-test('mistyped pay is corrected, also after a later rise and after leaving service', async (t) => {
+test('a mistyped salary in an order can be corrected, even after a later pay rise or after the official has left the service', async (t) => {
   const {inForce, line, file, paid, told} = await house(t)
   const at = await inForce({}, {toSalary: '62,000', unusualConfirmed: 'yes'})
   await line(at, {toSalary: '26,000'})
@@ -69,7 +69,7 @@ test('mistyped pay is corrected, also after a later rise and after leaving servi
   t.like(await file(), {salary: 2_700_000, status: 'พ้นจากราชการ'})
 })
 
-test('the wrong person is taken out and the right one added; the order can still be cancelled', async (t) => {
+test('an official who was wrongly included in an order can be replaced with the right one, and the corrected order can be cancelled', async (t) => {
   const {deps, treasury, inForce, line, send, file, record, enforce} = await house(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury)
   const at = await inForce({}, {toSalary: '26,000'})
@@ -98,7 +98,7 @@ test('correcting a secondment’s end to a past date returns the official to the
   t.like(await file(), {unitId: treasury, status: 'ปฏิบัติราชการ'})
 })
 
-test('a contract that was named after its order gets the corrected number', async (t) => {
+test('correcting an order’s number also corrects a contract number that was taken from it', async (t) => {
   const {deps, treasury, inForce, heading} = await house(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {personnelType: 'พนักงานราชการ'})
   await heading(await inForce({kind: 'renew'}, {officialId: id, untilOn: '30/9/2571'}), {number: '87'})
@@ -108,7 +108,7 @@ test('a contract that was named after its order gets the corrected number', asyn
   )
 })
 
-test('correcting an acting order ends the wrong mandate and creates one that awaits a second person', async (t) => {
+test('correcting an acting appointment ends the authority that it granted, and the corrected authority awaits a second person’s confirmation', async (t) => {
   const {deps, as, official, province, inForce, heading, line} = await house(t)
   await as({officialId: official.id})
   const at = await inForce(
@@ -123,7 +123,7 @@ test('correcting an acting order ends the wrong mandate and creates one that awa
   ])
 })
 
-test('an order cannot be corrected by someone named in it, or if it was approved in Mukda rather than recorded', async (t) => {
+test('only an order that was issued outside Mukda can be corrected directly, and never by someone named in it', async (t) => {
   const {deps, as, hr, official, inForce, page} = await house(t)
   const at = await inForce({}, {toSalary: '26,000'})
   const own = await as({roles: ['hr-officer'], officialId: official.id})

@@ -83,7 +83,7 @@ test('only users who may draft orders can edit or discard a draft', async (t) =>
   t.is((await client.get(`${at}/heading`)).status, 409)
 })
 
-test('an HR officer named in an order can neither remove their own line nor put its cancellation in force', async (t) => {
+test('an HR officer named in an order can neither remove themselves from it nor put an order that cancels it into force', async (t) => {
   const {client, official, own, recorded} = await house(t)
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
@@ -134,7 +134,7 @@ test('an HR officer cannot cancel an order that names them by pointing a colleag
   t.is((await own.post(`${back}/enforcement`, {version: '2'})).status, 403)
 })
 
-test('a line is removed from a draft order', async (t) => {
+test('an official can be removed from a draft personnel order', async (t) => {
   const {client, official, recorded} = await house(t)
   const {at} = await recorded()
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})

@@ -29,7 +29,7 @@ test('a recorded order’s number is normalised and must be unique, and a confli
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)', 'as an earlier version stored it')
 })
 
-test('the number register continues after the numbers of orders that the province issued on paper', async (t) => {
+test('automatic order numbering continues after the numbers of orders that the province issued on paper', async (t) => {
   const {deps, province, draft, record, send} = await hrDesk(t)
   await record({number: '5000'})
   const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})

@@ -234,7 +234,7 @@ test('from the retirement date, an official can appear only in the retirement or
   )
 })
 
-test('two order lines cannot fill the same position on the same date', async (t) => {
+test('personnel orders cannot assign two officials to the same position on the same date', async (t) => {
   const {deps, unitId, other, official, order} = await house(t)
   const second = await insertOfficialFromForm(deps, 2, unitId)
   const post = {toUnitId: other, toPositionNumber: '77'}
@@ -320,7 +320,7 @@ test('an order does not link an official to a position with the same number but 
   t.like(await rowOf(deps, second.id), {positionNumber: '907', positionId: null})
 })
 
-test('an order can fill a position only if it is not frozen and its holder leaves by the same order or one in force', async (t) => {
+test('an order can fill a position only if it is not frozen and any current occupant is moved out by the same order or by an order in force', async (t) => {
   const {deps, official, other, unitId, order, night} = await house(t)
   await postNumbered(deps, '903', other)
   await postNumbered(deps, '904', other, {frozen: 1})

@@ -1,5 +1,6 @@
-// Runs orders, cancellations, corrections and imports in random sequences. The personnel file as of any date, as known
-// on any date, must match a reference model: a plain list of statements.
+// Runs orders, cancellations, corrections and imports in random sequences, and compares the personnel file with a
+// reference model. The model is a plain list of recorded values. The two must agree on what was in effect on any date,
+// according to the data recorded by any other date.
 
 import test from 'ava'
 import fc from 'fast-check'
@@ -79,8 +80,8 @@ const always: Day = '0000-00-00'
 const endOf = (day: Day) => `${day}T17:00:00.000Z`
 
 /**
- * Returns the reference model's value of `kind` on `day`, as known at the end of `known`. A null `known` means current
- * knowledge.
+ * Returns the value of the given `kind`, such as pay, that the reference model expects to be in effect on `day`. Only
+ * data recorded by the end of the date `known` is used, or all data if `known` is null.
  */
 function saidOn(said: readonly Statement[], kind: Kind, day: Day, known: Day | null): unknown {
   const holding = said
@@ -105,7 +106,7 @@ const thai = (day: Day) => {
   return `${date}/${month}/${Number(year) + 543}`
 }
 
-test('after any sequence of orders, corrections and imports, as-of and known-on queries match a reference model', async (t) => {
+test('after any sequence of orders, corrections and imports, queries by effective date and by recording date match a reference model', async (t) => {
   t.timeout(280_000)
   const base = await testDeps(t)
   let today = begin

@@ -31,7 +31,7 @@ async function office(t: ExecutionContext) {
   return {...desk, governor, drafted, propose, approve, withScan}
 }
 
-test('a limited delegation prints its reason and limits in the draft, for the signer and in the archive', async (t) => {
+test('a delegation order’s reason and limits appear in the draft, the signer’s copy and the archived copy', async (t) => {
   const {hr, governor, province, treasury, drafted, propose, approve, send} = await office(t)
   const power = {office: 'governor', toUnitId: province, position: 'คลังจังหวัด', untilOn: '30/9/2570'}
   const {at} = await drafted(
@@ -50,7 +50,7 @@ test('a limited delegation prints its reason and limits in the draft, for the si
   t.regex(await printedText(hr, `${at}/print`), expected)
 })
 
-test('an acting order prints the signing title only if its command does not name that post already', async (t) => {
+test('an acting appointment prints the title under which the official signs only if the order’s main sentence does not already name that post', async (t) => {
   const {hr, province, drafted} = await office(t)
   async function printed(position: string) {
     const {at} = await drafted('act-for', {office: 'governor', toUnitId: province, position})
@@ -61,7 +61,7 @@ test('an acting order prints the signing title only if its command does not name
   t.regex(await printed('ปลัดจังหวัด'), /โดยลงนามในตำแหน่งปลัดจังหวัด/)
 })
 
-test('a reworded order and opinion reach the signer, and one form records number, scan and changes', async (t) => {
+test('the signer sees the edited wording of an order and its memorandum, and one form records the number, the scan and the signer’s changes', async (t) => {
   const {deps, hr, governor, as, drafted, propose, approve, withScan} = await office(t)
   const {at, id} = await drafted('salary', {toSalary: '26000'})
   const order = wordingPath('order', id)
@@ -97,7 +97,7 @@ test('a reworded order and opinion reach the signer, and one form records number
   }
 })
 
-test('pay that is typed into an opinion is withheld, and a warning that arises after the proposal is printed', async (t) => {
+test('a salary typed into an order’s memorandum is hidden from unauthorised readers, and a warning that arises after submission is printed', async (t) => {
   const {deps, hr, as, drafted, propose} = await office(t)
   const head = await as({roles: ['head-of-office']})
   const {at, id} = await drafted('salary', {toSalary: '26000'})
@@ -111,7 +111,7 @@ test('pay that is typed into an opinion is withheld, and a warning that arises a
   t.regex(await printedText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
 })
 
-test('a number from e-saraban may skip numbers, which stay usable; a duplicate is rejected and a large jump needs confirmation', async (t) => {
+test('an order number from the external correspondence system may leave a reusable gap; a duplicate is rejected and a large gap needs confirmation', async (t) => {
   const {hr, drafted, propose, approve, send} = await office(t)
   async function issued(number: string, manner = 'external') {
     const {at} = await drafted()
@@ -189,7 +189,7 @@ for (const [kind, line] of [
   ['salary', {toSalary: '26000'}],
   ['probation-passed', {}],
 ] as const)
-  test(`the former salary is rejected in the wording of a ${kind} order, and is hidden from unauthorised readers in its preamble`, async (t) => {
+  test(`a ${kind} order’s edited wording may not contain the former salary, and a salary in its preamble is hidden from unauthorised readers`, async (t) => {
     const {deps, hr, as, drafted, propose, governor, send} = await office(t)
     await deps.db.updateTable('officialSalary').set({salary: 2_513_000}).execute()
     const head = await as({roles: ['head-of-office']})

@@ -74,7 +74,7 @@ test('a draft order is subject to appointment rules until it is discarded, and a
   t.is((await judged()).length, 0)
 })
 
-test('rule facts of order lines load in batches with a fixed number of queries, and no line is missed', async (t) => {
+test('compliance data for the lines of personnel orders is loaded in batches with a fixed number of queries, and no line is missed', async (t) => {
   const {deps, officials, order} = await house(t)
   await order(
     {kind: 'promote'},

@@ -90,7 +90,7 @@ test('the approver of an order sees its rule breaches on the approval request', 
   t.deepEqual([await list(governor), await list(deputy)], [1, 0])
 })
 
-test('a move to a lower level is undecided until the official’s consent or refusal is recorded', async (t) => {
+test('the compliance result for a move to a lower level is undecided until the official’s consent or refusal is recorded', async (t) => {
   const all = await house(t)
   const {deps, hr} = all
   const order = await drafted(

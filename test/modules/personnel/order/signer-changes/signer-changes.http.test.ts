@@ -80,7 +80,7 @@ test('an amount and a date that the signer changed are applied, with the date an
   for (const path of [begin, complete]) t.is((await hr.post(path, {})).status, 409)
 })
 
-test('the signer’s changes can replace an official in the order, and a manually entered signer keeps position and capacity', async (t) => {
+test('recording the signer’s handwritten changes can replace an official in the order, and keeps a manually entered signer’s position and authority', async (t) => {
   const {deps, hr, order, treasury, begin, complete, page, requests, signOnPaper} = await proposedOrder(t)
   await signOnPaper({
     signer: 'typed',
@@ -140,7 +140,7 @@ test('signer’s changes entered by someone named in the order apply only after 
   t.is((await page(order)).issue, `${order}/issue`)
 })
 
-test('every request prints the memorandum that was signed, also after two rounds of changes', async (t) => {
+test('each approval request of an order prints the originally signed memorandum, even after the signer’s changes were recorded twice', async (t) => {
   const {hr, governor, request, begin, complete, send, page, requests, signOnPaper, changeSalary} =
     await proposedOrder(t)
   t.is((await send(`${request}/number`, {letter: 'มห 0017.5/41'})).status, 303)
@@ -171,7 +171,7 @@ test('every request prints the memorandum that was signed, also after two rounds
   t.is((await page(`${request}/print`)).letter, 'มห 0017.5/42')
 })
 
-test('a second person reads the signer’s changes only if the scan is open to that person', async (t) => {
+test('the user who verifies a paper signature can read the signer’s handwritten changes only with permission to open the scan', async (t) => {
   const {as, official, order, page, signOnPaper} = await proposedOrder(t)
   const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
   await signOnPaper()

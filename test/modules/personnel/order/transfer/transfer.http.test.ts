@@ -31,7 +31,7 @@ test('a department entry created by an order cannot be corrected or removed manu
 })
 
 for (const kind of ['transfer', 'relocate'])
-  test(`moving to another department's position sets its register keeper and paying office, until the order is cancelled: ${kind}`, async (t) => {
+  test(`moving to another department’s position changes which offices keep the official’s record and pay the salary, until the order is cancelled: ${kind}`, async (t) => {
     const {addPost, inForce, belongs, record, enforce} = await house(t)
     await addPost()
     const at = await inForce({kind}, {toPositionNumber: '๕๕'})
@@ -49,7 +49,7 @@ test('a transfer without a position number takes the department from the new off
   t.like(await file(), {unitId: toUnitId, positionNumber: null})
 })
 
-test('a transfer requires the department, register keeper and paying office when they cannot be derived', async (t) => {
+test('a transfer order must state the new department, the office that keeps the record and the paying office if they cannot be derived', async (t) => {
   const {draft, enforce, page, send, belongs, toUnitId} = await house(t)
   const at = await draft({kind: 'transfer'}, {toUnitId})
   t.is(await enforce(at), 422)

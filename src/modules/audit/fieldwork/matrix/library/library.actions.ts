@@ -50,7 +50,10 @@ export async function setMatrixTemplateWithdrawn(tx: Tx, id: string, withdrawn: 
   await matrixTemplates.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')
 }
 
-/** Adds a row of a matrix to the library, without its result. */
+/**
+ * Copies a row of an engagement's risk and control matrix into the unit's library for reuse. The test result is not
+ * copied.
+ */
 export async function saveMatrixRowToLibrary(tx: Tx, engagementId: string, rowId: string): Promise<string> {
   const {unitId} = await lockMatrixEngagement(tx, engagementId)
   return addMatrixTemplate(tx, unitId, await matrixRows.locked(tx, rowId, null, {engagementId}))

@@ -98,7 +98,8 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     postTo: matrixLibraryPath,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'edit', 'MatrixTemplate')) throw forbidden()
-      // The `like` parameter is the id of a starter entry that the unit is adapting.
+      // The `like` query parameter is the id of a built-in library entry. That entry prefills the form, so that the
+      // audit unit can save its own version.
       const {like, subject = ''} = parseQueryParams(ctx)
       return loadStarterEntries().find(({id}) => id === like) ?? {subject}
     },

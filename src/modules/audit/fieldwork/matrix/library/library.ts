@@ -18,8 +18,8 @@ export const maxMatrixTemplates = 1000
 export type MatrixLibraryEntry = MatrixRowContent & {id: string; own: MatrixTemplateTable | null}
 
 /**
- * Loads the starter entries supplied with Mukda. They describe usual practice and cite no law, because each
- * engagement's criteria state which law binds the agency.
+ * Loads the built-in entries of the risk and control library. They describe common practice and cite no law, because
+ * the law that applies to an agency is stated in each engagement's audit criteria.
  */
 export const loadStarterEntries = once((): MatrixLibraryEntry[] => {
   const file = readFileSync(new URL('./starting-rows.json', import.meta.url), 'utf8')

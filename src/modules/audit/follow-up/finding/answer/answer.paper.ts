@@ -90,7 +90,8 @@ export function responseSummaryRows(
 ) {
   const standOf = (finding: FindingTable): string => {
     const own = payload.get(finding.id)
-    // An objection to an earlier version still counts if the agency does not respond to the amendment.
+    // If the agency disputed an earlier version of the finding and has not responded to the amendment, the finding is
+    // still reported as disputed. An earlier agreement does not carry over in this way.
     if (own && (own.answer.stance !== 'agree' || respondsToCurrentVersion(finding, own))) return stanceLabel(own)
     return noResponseLabel(final)
   }

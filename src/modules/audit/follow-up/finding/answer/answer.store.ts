@@ -36,7 +36,7 @@ export const listConfirmedResponses = (db: Reader, engagementId: string): Promis
     .orderBy('findingResponse.id')
     .execute()
 
-/** The answers whose files the reader may open, as a subquery. */
+/** Builds a subquery for the ids of the agency responses whose attached files the user may open. */
 export const readableAnswerIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('findingResponse')

@@ -29,7 +29,8 @@ export async function loadFindingObligations(
   const torts = await listTortSummaries(
     db,
     ability,
-    // Look up tort cases for all findings, because a case continues after an amendment removes the damage amount.
+    // Look up tort cases for all findings, not only those with a damage amount. An amendment can remove the amount
+    // while the case continues.
     ids(() => true),
     today,
   )

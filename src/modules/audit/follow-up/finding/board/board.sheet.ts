@@ -43,7 +43,10 @@ const headings = [
 
 const widths = [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18, 60, 60]
 
-/** The English workbook's last columns. The stored Thai values keep their columns, which programs and the import read. */
+/**
+ * Extra columns with translated values, appended to the English workbook. The original columns keep their stored Thai
+ * values, because the import and other programs read them.
+ */
 const englishHeadings = ['followUp.column.agencyInEnglish', 'followUp.column.severityInEnglish']
 
 /**

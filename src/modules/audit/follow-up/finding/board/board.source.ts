@@ -10,7 +10,10 @@ import {findingProgressBadge} from './board.page.ts'
 import type {BoardRow, listBoardFindings} from './board.store.ts'
 import type {BoardFilter} from './board.ts'
 
-/** `outstanding` is the money that is still owed. It is read only when the list is sorted by it, or counted. */
+/**
+ * A row of the findings list. `outstanding` is the money still owed; it is loaded only when the list is sorted by that
+ * amount or shown as grouped totals.
+ */
 type Listed<Row> = Row & {outstanding?: number | null}
 
 /** Reads one page of findings. The workbook reads more columns than the page. */

@@ -102,8 +102,8 @@ function chooseIndex({agency, severity, order}: BoardFilter): string {
 }
 
 /**
- * The severity level that one index scan covers, or all levels if `severity` is null. `between` selects obsolete levels
- * whose names sort between two current levels.
+ * The severity level that one index scan reads, or all levels if `severity` is null. Old findings may have levels that
+ * the office no longer uses; `between` finds those by scanning the alphabetical range between two current level names.
  */
 type SeverityRange = {
   severity: string | null

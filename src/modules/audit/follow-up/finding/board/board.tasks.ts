@@ -54,7 +54,10 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ? await listFindingsAwaitingAuditors(db)
     : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
-  /** Returns the task for one kind of decision. It lists each finding only if the reader may follow up every counted finding. */
+  /**
+   * Builds the task for the findings that await one kind of decision, such as verification or closure. The findings are
+   * listed individually only if the user may follow up all of them; otherwise the task shows just their number.
+   */
   const toDecide = (what: keyof typeof decisionActions, rows: typeof waiting) => {
     const items = rows.map((row) => ({
       about: {key: 'myWork.within', values: {title: row.title}},

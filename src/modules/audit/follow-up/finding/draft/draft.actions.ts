@@ -209,8 +209,8 @@ async function paperNames(
 }
 
 /**
- * Returns an engagement's issued findings to draft. A draft can be rewritten, so no other record may depend on its
- * text.
+ * Turns an engagement's issued findings back into drafts. Drafts can be edited freely, so this is refused once another
+ * record refers to a finding's text.
  * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
  */
 export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {

@@ -6,7 +6,7 @@ import {displayedFindingParts, findingMoneyParts} from '../finding.ts'
 
 /**
  * After an edit conflict, lists the values that the other user saved, to show beside the submitted values. Returns null
- * after a merge, because the merge notice covers them.
+ * if the two edits were merged automatically, because a separate notice then describes the other user's changes.
  */
 function listConflictingValues({detail, merge}: FormState, lang: Lang, t: Translate) {
   const theirs = detail.theirs as FindingTable | undefined

@@ -113,7 +113,10 @@ export async function proposeFindingWithdrawal(tx: Tx, id: string, input: {reaso
 
 type LockedEdition = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
 
-/** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
+/**
+ * Locks and returns an amendment or withdrawal of a finding, together with the finding and its engagement.
+ * @throws Refusal not-found, forbidden
+ */
 async function lockEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<LockedEdition> {
   const seen = await findings.one(tx.db, tx.ability, (await findingEditionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
@@ -289,8 +292,8 @@ function answerDue({engagement, finding, edition}: LockedEdition, today: Day): D
 }
 
 /**
- * Returns the date on which an amended finding counts as noted serious, or null if it is not serious. If it becomes
- * serious, the time limit for informing the governor starts today.
+ * Returns the date from which the deadline for reporting a serious finding to the governor runs, after an amendment. It
+ * is today if the amendment makes the finding serious, and null if the finding is not serious.
  */
 async function seriousNotedDate(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
@@ -300,8 +303,8 @@ async function seriousNotedDate(tx: Tx, finding: FindingTable, severity: string)
 }
 
 /**
- * Returns an unconfirmed response to the agency's contact, so that the agency's head does not confirm a response to
- * outdated wording.
+ * When a finding is amended, sends any draft response back to the agency's contact person. Otherwise the agency's head
+ * might confirm a response to the old wording.
  */
 async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
   const waiting = (await listFindingResponses(tx.db, id)).find((row) => !isResponseConfirmed(row))

@@ -40,8 +40,9 @@ const defaultWithdrawalWording = `
   จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก`
 
 /**
- * Builds the template of the letter about an amendment or withdrawal, dated `signedOn`. If that is null, the letter
- * keeps its archived date, initially the date of issue.
+ * Builds the template of the letter that tells an agency that a finding was amended or withdrawn. The letter is dated
+ * `signedOn`. If that is null, it uses the date of its archived copy or, if there is no copy yet, the date on which the
+ * change was issued.
  */
 export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplate => ({
   name: 'finding-edition',

@@ -30,7 +30,10 @@ import {
   pickFindingWording,
 } from './edition.ts'
 
-/** Lists all of the governor's orders to the agency, because an order need not name the finding that it concerns. */
+/**
+ * Lists all of the governor's orders to the finding's agency. They are not filtered by finding, because an order may
+ * concern a finding without naming it.
+ */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
@@ -53,8 +56,9 @@ export const archivedEditionLetter: DocumentTemplate = {
 }
 
 /**
- * A marker in an approval request's frozen names. Older requests lack it and put the engagement's title in quotation
- * marks, so they are regenerated in that form.
+ * The key of a flag stored with each new approval request, in its `names` snapshot. The flag means that the
+ * engagement's title is printed without quotation marks. Older requests lack it, so their documents are regenerated
+ * with quotation marks, as originally submitted.
  */
 const plainTitleKey = 'plainTitle'
 

@@ -10,9 +10,10 @@ import type {EngagementTable} from '../../../tables.ts'
 import type {FindingEditionTable} from '../tables.ts'
 
 /**
- * Loads the data that decides who may issue an amendment or withdrawal. The chief audit executive issued the finding,
- * and so must either propose or issue the change, unless impaired. `byHead` is true if the chief audit executive must
- * issue it. Peer reviewers are excluded, because they cannot read findings.
+ * Loads the data that decides who may approve and issue an amendment or withdrawal of a finding. The chief audit
+ * executive issued the original finding, and so must take part in changing it, unless their independence is impaired.
+ * If someone else proposed the change, the chief must therefore issue it (`byHead`). Peer reviewers are excluded,
+ * because they cannot read findings.
  */
 export async function loadEditionReviewParams(
   db: Reader,

@@ -52,8 +52,9 @@ export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => 
 ]
 
 /**
- * Builds the report's disclosures about an amendment or withdrawal: that the proposer reviewed it alone, and that the
- * finding had already been reported to the governor as serious.
+ * Builds the notes that the audit report adds to an amended or withdrawn finding, where they apply. One says that no
+ * second auditor reviewed the change. The other says that the finding had already been reported to the governor as
+ * serious.
  */
 const disclosureBlocks = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
   ...(way === 'second-look'

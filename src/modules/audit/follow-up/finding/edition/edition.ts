@@ -1,4 +1,5 @@
-// A further edition of an issued finding: an amendment or its withdrawal, with the reason.
+// A revision (stored as an 'edition') of a finding that was already issued to the agency: an amendment or a withdrawal,
+// with its reason.
 import {type AcceptedBy, frozenJsonReader, type Message} from '#lib'
 import type {EngagementTable} from '../../../tables.ts'
 import {displayedFindingParts, findingsPath} from '../finding.ts'
@@ -68,8 +69,9 @@ export function findAmendmentObstacle(
 }
 
 /**
- * Whether this is the finding's current version and its letter has no number yet, as happens after the governor's
- * approval.
+ * Returns whether this is the finding's current amendment or withdrawal, and the letter that notifies the agency has no
+ * number yet. This happens when the governor approves the change, because it then takes effect before the letter is
+ * numbered.
  */
 export const lacksLetterNumber = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
   isEditionInForce(edition, finding) && edition.letter === null

@@ -48,8 +48,9 @@ export const engagementFollowUpMemo: DocumentTemplate = {
 const periodReportName = 'follow-up-period-report'
 
 /**
- * Finds the latest closing balance before a period, from a signed copy of a follow-up report or from an annual report.
- * For the same date, a signed copy takes precedence, and of two copies the later signed wins.
+ * Finds the most recent figures for open findings and money owed that were reported before a period. They come from a
+ * signed follow-up report or an annual report. If several reports end on the same date, follow-up reports are
+ * preferred, and among those the one signed last.
  */
 async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
   const ofCopies = (await listSignedCopies(db, periodReportName, unitId)).flatMap(

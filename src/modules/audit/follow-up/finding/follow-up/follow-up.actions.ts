@@ -83,8 +83,8 @@ export async function saveFollowUp(
     accountId,
     officialId,
   })
-  // When an agency's head returns a completion to the contact, the event goes into the agency's own history, which
-  // auditors cannot read.
+  // An agency's head can reject their own staff's report that corrective action is complete. That is internal to the
+  // agency, so the event goes into the agency's history, which auditors cannot read.
   const within = kind === 'done-returned' ? {subject: agencyFindingSubject, unitId: finding.agencyId} : {}
   await findings.change(tx, finding, changes, kind, {
     ...payload,

@@ -58,8 +58,9 @@ export const notCompletedSql = 'done_reported_on is null and verified_on is null
 export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
 /**
- * Whether recording a completion on `day` would make a late finding count as on time. For a demand of the Auditor
- * General any earlier date counts, because its rule has a second, later limit.
+ * Returns whether backdating the completion of a corrective action to `day` would turn a missed deadline into a met
+ * one. A demand from the Auditor General also has a second, later deadline. For an overdue demand, any backdating
+ * therefore returns true, even to a date after the first deadline.
  */
 export function wouldRemoveLateness(
   {dueOn, doneReportedOn, verifiedOn, source}: FindingTable,
@@ -117,8 +118,8 @@ export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDu
   newDueOn !== null && kind !== 'extension-asked'
 
 /**
- * Finds the steps that last set a finding's repaid amount and its due date, by the steps' dates and not by when they
- * were entered.
+ * Finds the follow-up entry that last changed a finding's repaid amount, and the entry that last changed its due date.
+ * 'Last' goes by the date of the event, not by when it was entered.
  */
 export function findLatestSettingSteps(steps: readonly FollowUpTable[]) {
   const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))

@@ -68,11 +68,11 @@ async function validateExternalFinding(
 }
 
 /**
- * Corrects a finding of another body, with a reason. The agency can change only while it has done nothing about the
- * finding, the day of issue cannot be later than anything done since, and the due date cannot change after an
- * extension.
- * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: over, or changed meanwhile;
- * invalid, with all fields at once
+ * Corrects a finding that an outside auditing body reported, with a reason. The finding can be moved to another agency
+ * only if the current agency has not acted on it. Its issue date cannot be moved past any recorded response or
+ * follow-up, and its due date cannot change after an extension.
+ * @throws Refusal not-found if the finding does not exist or belongs to an engagement; forbidden; conflict if it is no
+ * longer open or has changed meanwhile; invalid, listing all invalid fields
  */
 export async function correctExternalFinding(
   tx: Tx,
@@ -154,7 +154,8 @@ export async function recordSourceReply(
       words: text,
       wasDueOn: each.replyDueOn,
     })
-    // The reply for an earlier round can be entered afterwards. The next reply still counts from the latest one.
+    // Replies can be entered out of order, so this reply may not be the most recent. The next reply's deadline is
+    // calculated from the latest sending date of all replies.
     const latestSentOn = (await listSourceReplies(tx.db, [findingId]))
       .filter(({withdrawnReason}) => withdrawnReason === null)
       .reduce((latest, sent) => (sent.sentOn > latest ? sent.sentOn : latest), sentOn)

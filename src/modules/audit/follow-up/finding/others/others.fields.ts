@@ -12,7 +12,10 @@ type Source = (typeof externalFindingSources)[number] | 'own'
 const sourceField = (sources: readonly Source[]) =>
   field.select(sources, 'followUp.source', {label: 'followUp.otherForm.source'})
 
-/** The source field for the audit unit's own findings that predate its records in Mukda. */
+/**
+ * A variant of the 'reported by' field whose only choice is the audit unit itself. It is used for the unit's own
+ * findings from before it kept records in Mukda.
+ */
 export const ownSourceField = sourceField(['own'])
 
 /** The fields about the letter that reported the finding. `issuedOn` is the letter's date. */

@@ -17,8 +17,9 @@ export const findingRules = {
 type Origin = Pick<FindingFacts, 'engagementId' | 'source' | 'issuedOn' | 'lastFollowedUpOn' | 'recordedAt'>
 
 /**
- * Returns the date from which a finding's follow-ups are fully known, and the follow-ups since. An import states only the
- * last follow-up, so the intervals before that follow-up are not judged.
+ * Returns the date from which a finding's follow-up history is complete, and the follow-ups since that date. An
+ * imported finding comes with only its last follow-up, so compliance rules must not report earlier follow-ups as
+ * missing.
  */
 function knownFollowUps(finding: Origin, steps: readonly StoredFollowUpStep[]) {
   const followUps = steps.filter(isFollowUp)
@@ -75,7 +76,8 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
       endedOn: closures[index] ?? duty.endedOn,
     }),
   )
-  // The unnamed occurrence covers the period before the office's records begin, and is not numbered.
+  // An interval without a name stands for the time before the office began keeping records in Mukda. It is left out
+  // when the other intervals are numbered.
   const numbered = occurrences
     .filter(({name}) => name)
     .map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))

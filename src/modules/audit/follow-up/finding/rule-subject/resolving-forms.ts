@@ -1,5 +1,5 @@
-// Finds the form that resolves a compliance result about a finding. The forms are for auditors, who also record what
-// the agency sends by letter.
+// Finds the form in which to fix a finding's compliance breach. It is always an auditors' form, even if the duty is the
+// agency's, because auditors can enter what the agency sent by letter.
 
 import {can} from '#core'
 import type {ResolvingForm, ResolvingFormContext} from '#core/rules'
@@ -46,8 +46,8 @@ async function findForm(finding: FollowUpFindingRow, context: ResolvingFormConte
       ? findPaperEntryFormPath(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
       : `${path}/answer-letter`
   if (!completionRules.includes(ruleId)) return null
-  // The earliest verification sets the completion date, so the verification form also corrects a date that is later
-  // than the real completion.
+  // The verification form also fixes a completion date that was recorded too late. The earliest verification determines
+  // that date, so the auditor can record another one with the true date.
   return `${path}/${awaitingResponseMessage(finding, deps.clock.today()) ? 'answer-letter' : 'verification'}`
 }
 

@@ -70,7 +70,10 @@ export const listFollowUpAndReplyDates = (db: Reader, after: Day) =>
     .unionAll(db.selectFrom('sourceReply').select(['findingId as id', 'sentOn as day']).where('sentOn', '>', after))
     .execute()
 
-/** Whether a step counts as a follow-up by the auditors. A verification counts, whatever its result. */
+/**
+ * Returns whether an entry in a finding's history satisfies the auditors' duty to follow up regularly. Checking the
+ * corrective action does, whether or not the check was passed.
+ */
 export const isFollowUp = ({kind}: FollowUpFacts): boolean =>
   kind === 'followed-up' || kind === 'verified' || kind === 'not-verified'
 

@@ -38,8 +38,8 @@ export async function recordUrgentReport(
     'serious-reported',
     reason ? {reason} : {},
   )
-  // A correction does not regenerate the letter of an amended finding, because the letter would then contain text that
-  // the governor never received.
+  // Correcting the letter's date or number normally archives a regenerated copy. Skip this if the finding has been
+  // amended, because the copy would contain the new wording, which the governor never received.
   if (!reason || row.edition === null)
     await archiveIssuedDocument(tx, deps, urgentLetterTemplate, id, {
       on: reportedOn,

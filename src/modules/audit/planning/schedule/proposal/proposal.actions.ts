@@ -62,7 +62,8 @@ async function saveCut(
   {slot: {id, what, version}, remains: [first, ...rest]}: ScheduleProposalItem['cuts'][number],
 ) {
   const {reason} = await engagementSlots.locked(tx, id, version)
-  // Changes only this slot, without merging, because adjacent slots and the rest of the team may have their own cuts.
+  // Changes only this slot: the slots of other team members do not move with it, and adjacent slots are not merged into
+  // it. The proposal may contain separate changes for those slots.
   const accepted = {
     alone: true,
     unmerged: true,
@@ -79,8 +80,8 @@ async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: 
   const what = `engagement.${id}`
   await endUnstaffedSlots(tx, id, work.unitId)
   for (const slot of additions) {
-    // Accepts capacity warnings, because a slot that overlaps leave still counts against the auditor's month if its cut
-    // was not selected.
+    // The proposal may shorten a slot that overlaps leave, and the user may have left that change unselected. The slot
+    // then still uses up the auditor's days in that month, so warnings about an overbooked month are accepted.
     const accept: SlotWarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
     // Work carried over from last year is always outside its planned months.
     if (work.fiscalYear < fiscalYearOf(slot.fromDay)) accept.push('outsideMonths')

@@ -9,8 +9,8 @@ import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from
 import {scheduleProposalPath} from './proposal.ts'
 
 /**
- * Lists the periods in which leave overlaps a slot's working days. A slot deliberately scheduled over existing leave is
- * ignored, unless it is sick leave.
+ * Lists the periods in which an auditor is both on leave and scheduled for audit work. Work that was deliberately
+ * scheduled over existing leave is ignored, unless the leave is sick leave.
  */
 const listLeaveCollisions = ({slots, leaves, calendar}: ScheduleData, ahead: DateSpan) =>
   leaves.flatMap((leave) =>

@@ -33,7 +33,8 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
     page: ({read: {year}, from, proposal}) => ({
       action: withQuery(scheduleProposalPath, {year, from}),
       back: scheduleYearPath(year),
-      // A rejected form also gets the current hash, because it shows the recalculated proposal.
+      // When the form is shown again after a rejected submission, it displays a recalculated proposal. It must
+      // therefore carry the hash of that proposal, not the hash that was submitted.
       hidden: [{name: 'fingerprint', value: hashScheduleProposal(proposal.items)}],
     }),
     view: 'audit/schedule/proposal',
@@ -58,8 +59,8 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Calculates the schedule proposal. Only the chief audit executive may see it, because its reasons reveal other
- * auditors' impairments.
+ * Calculates a proposed audit schedule. Only the chief audit executive may see the proposal, because its explanations
+ * reveal other auditors' conflicts of interest.
  */
 async function loadProposal(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller

@@ -59,8 +59,8 @@ export type ScheduleProposalReason = {
 }
 
 /**
- * The proposed changes for one engagement or plan item, which are accepted together. `needs` lists the work whose slots
- * must be cut to make room.
+ * The proposed schedule changes for one engagement or plan item, which the user accepts or declines as a whole. `needs`
+ * lists the other audits whose scheduled days must be reduced to make room for this one.
  */
 export type ScheduleProposalItem<W extends SchedulableWork = SchedulableWork> = {
   work: W

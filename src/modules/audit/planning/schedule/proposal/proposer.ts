@@ -23,8 +23,9 @@ import {
 import {findAuditorExclusion, findBestBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
 
 /**
- * Returns the parts of a slot that remain after removing these periods and the auditor's leave. The part before the
- * proposal's start date is kept, with its share of the person-days less those lost to leave.
+ * Returns the parts of a scheduled slot that remain after the given periods and the auditor's leave are removed. Days
+ * before the proposal's start date always remain. They keep their share of the slot's person-days, minus any days of
+ * leave.
  */
 function cutSlot(
   slot: ProposalBooking,
@@ -86,8 +87,8 @@ type Draft = {
 const maxDelayDays = 7
 
 /**
- * The risk levels of the work that a specially ordered audit may displace, for each attempt from least to most
- * disruptive.
+ * A specially ordered audit may take days from other scheduled audits. The scheduler makes several attempts, from least
+ * to most disruptive. Each entry lists the risk levels of the audits that one attempt may displace.
  */
 const displaceableRiskLevels: SchedulableWork['level'][][] = [
   [],
@@ -176,7 +177,10 @@ function scheduleWork(draft: Draft, work: SchedulableWork, later: readonly Sched
   if (rounds.length > 0) explain(draft, work.what, {kind: 'rounds', values: {times: work.times}})
 }
 
-/** Splits the usable days by month into one group per round, for an audit that the plan repeats several times. */
+/**
+ * For an audit that is carried out several times a year, divides the usable days into one group of months for each
+ * repetition.
+ */
 function splitIntoRounds(days: readonly Day[], times: number): Day[][] {
   const months = [...new Set(days.map(monthOf))]
   const rounds = Map.groupBy(days, (day) => Math.floor((months.indexOf(monthOf(day)) * times) / months.length))
@@ -184,8 +188,8 @@ function splitIntoRounds(days: readonly Day[], times: number): Day[][] {
 }
 
 /**
- * Estimates how many person-days the remaining work needs per auditor and month, assuming an even spread. Flexible work
- * can then leave room for work with fewer options.
+ * Estimates how many person-days the audits that are not scheduled yet will need from each auditor in each month,
+ * assuming an even spread. An audit with many possible dates can then leave room for audits with few.
  */
 function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSearch['demandOn'] {
   const demands = works.map((work) => {

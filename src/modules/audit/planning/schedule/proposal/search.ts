@@ -18,7 +18,10 @@ import {
   sumPersonDays,
 } from './proposal.ts'
 
-/** The goal that decides between possible dates. Its explanation is the message `proposal.reason.<aim>`. */
+/**
+ * The criterion by which the scheduler chooses among possible dates for an audit. The message `proposal.reason.<aim>`
+ * explains each criterion to the user.
+ */
 export type SchedulingGoal = 'soonest' | 'nearest' | 'early' | 'even'
 
 export type SlotSearch = {
@@ -120,8 +123,9 @@ function bestShifts(search: SlotSearch, crew: readonly Auditor[], all: readonly 
   const costOf = buildCostFunction(search, all)
   let best = {shifts: [] as Shift[], cost: [Infinity]}
   for (const [at, fromDay] of days.entries()) {
-    // The cooling-off period counts back from the work's first day, so an earlier start can bar auditors who are
-    // already booked.
+    // An auditor may not audit an agency within a cooling-off period after working there, measured at the audit's first
+    // day. Starting the audit earlier could therefore disqualify auditors who are already booked, so such start dates
+    // are skipped.
     if (fromDay < start && own.some((each) => work.barOf(each.officialId, fromDay, each.toDay))) continue
     const rest = {fromDay, toDay: days.at(-1) ?? fromDay}
     const allowed = crew.filter(({id}) => !findAuditorExclusion({work, bookings: own}, id, rest))

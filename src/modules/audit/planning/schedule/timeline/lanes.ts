@@ -38,7 +38,8 @@ function groupNearbyBars<B extends Bar>(bars: readonly B[]) {
 }
 
 /**
- * Lists the possible positions of a group's label, best first, each with the range of the lane that it would occupy.
+ * Lists the possible positions for the label of a group of timeline bars, best first. Each position has the horizontal
+ * range that the bars and the label would occupy together.
  */
 function listLabelPositions(group: [Bar, ...Bar[]]) {
   const from = group[0].x

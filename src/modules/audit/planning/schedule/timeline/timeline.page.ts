@@ -68,7 +68,10 @@ export function buildScheduleTimeline(
   }
 }
 
-/** Returns what the script needs to change slots on the chart, or null if the reader may not change them in this view. */
+/**
+ * Returns the data that the browser script needs for editing slots on the timeline chart, or null if the user may not
+ * edit slots in this view.
+ */
 function buildEditorData({read, axis, view, reader: {ability, today, t}}: TimelineContext) {
   const {unitId, year, toPlace, unopened} = read
   if (view.path !== schedulePath || view.byAgency || !can(ability, 'lead', 'Engagement', {unitId})) return null

@@ -117,7 +117,7 @@ test('a withdrawn finding keeps its number and is left out of all totals, and th
   t.notRegex(report, /25,001/)
 })
 
-test('the chief auditor must propose or issue a finding’s new version; a sole auditor self-checks it later, and the report discloses that', async (t) => {
+test('a change to an issued finding must involve the chief auditor; an auditor who works alone reviews their own change later, which the report discloses', async (t) => {
   const office = await setUpFindingResponses(t)
   const {deps, unit, auditor, chief} = office
   const third = await office.staff('auditor', 'คนที่สาม', {

@@ -17,7 +17,7 @@ async function answeredFinding(t: ExecutionContext) {
   }
 }
 
-test('Today links to the extension decision form, which starts with both due dates and the auditee’s reason', async (t) => {
+test('the Today page links to the form for deciding on an extension, which shows the current and requested due dates and the auditee’s reason', async (t) => {
   const {contact, agencyPath, path, htmlOf} = await answeredFinding(t)
   await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
   t.true((await htmlOf('/')).includes(`${path}/extension`))
@@ -25,7 +25,7 @@ test('Today links to the extension decision form, which starts with both due dat
   t.regex(await htmlOf(path), /\/extension".*รอใบสำคัญ.*id="parts"/s)
 })
 
-test('Today links to the verification and closure forms, which start with the latest follow-up and its files', async (t) => {
+test('the Today page links to the forms that verify and close a finding, which show the latest follow-up and its files at the top', async (t) => {
   const {auditor, head, id, agencyPath, path, htmlOf, rowOf} = await answeredFinding(t)
   await head.client.upload(`${agencyPath}/progress`, {words: 'เรียกคืนครบแล้ว', percent: '100'}, evidence)
   t.true((await htmlOf('/')).includes(`${path}/verification`))
@@ -48,7 +48,7 @@ test('a finding that awaits verification shows that state once, in its header', 
   t.is((await htmlOf(path)).match(/รอยืนยันผล/g)?.length, 1)
 })
 
-test('an agency’s request for an extension is among the requests on the chief auditor’s Today', async (t) => {
+test('an agency’s request for a deadline extension appears in the requests section of the chief auditor’s Today page', async (t) => {
   const {chief, contact, agencyPath, path} = await answeredFinding(t)
   await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
   t.like((await chief.client.getJson('/')).json().queue, [{section: 'request', href: `${path}/extension`}])

@@ -32,7 +32,7 @@ async function happened(
     .execute()
 }
 
-test('an empty or null part of a finding counts as missing in the rule facts', async (t) => {
+test('compliance rules treat an element of a finding, such as its cause, as missing if it is empty or null', async (t) => {
   const {deps, place} = await auditUnit(t)
   t.like(await factsOf(deps, await insertTestFinding(deps, place)), {
     hasCriteria: true,
@@ -71,7 +71,7 @@ test('rules evaluate issued findings, but not drafts or withdrawn findings', asy
   t.deepEqual(await findingRuleSubject.facts(deps, {ids: [draft, withdrawn]}), [])
 })
 
-test('a finding’s facts for a past date are rebuilt from its closures, reopenings and extensions', async (t) => {
+test('to check compliance on a past date, a finding’s state is rebuilt from its closures, reopenings and deadline extensions', async (t) => {
   const {deps, place} = await auditUnit(t)
   const id = await insertTestFinding(deps, place, {
     lastFollowedUpOn: '2027-01-10',
